@@ -18,7 +18,7 @@ import { Watcher } from './watcher.js'
 // for the same sentinels, and none is kept for clients that are gone.
 const watchers = new Shared<Watcher>()
 
-const world: World = {
+const systemWorld = (): World => ({
   clock: systemClock,
   random: Math.random,
   reading,
@@ -27,7 +27,7 @@ const world: World = {
   retainNames: () => hostNames.retain(),
   createClient: createSentinelClient,
   observe,
-}
+})
 
 /** The watcher over these sentinels: one for each set of them in a process, whatever the number of clients. */
 export const watcherOf = (resolved: ResolvedSentinel, options: RedisOptions): Watcher => {
@@ -48,7 +48,7 @@ export const watcherOf = (resolved: ResolvedSentinel, options: RedisOptions): Wa
   const { discoveryTimeoutMs } = Number.isFinite(timing.discoveryTimeoutMs) ? timing : TIMING.resolve(undefined)
   const shared = { ...timing, discoveryTimeoutMs }
   const key = keyOnHost(identify([addresses, shared, secretsKey, family, natMap, learn]))
-  const watcher = watchers.get(key, () => new Watcher(settings, world))
+  const watcher = watchers.get(key, () => new Watcher(settings, systemWorld()))
   watcher.allowConnecting(options.connectTimeout || CONNECT_TIMEOUT_MS)
   return watcher
 }

@@ -8,6 +8,7 @@ import { ELSEWHERE } from '../local/network/network.js'
 import { buildPreload } from '../local/preload.js'
 import type { Trace } from './network/trace.js'
 import { installGlobals } from './node/globals.js'
+import type { ModuleCopy } from './node/modules.js'
 import { SimulatedProcess } from './node/process.js'
 import { Launcher } from './server/launcher.js'
 import { SHIM } from './server/shim.js'
@@ -25,6 +26,8 @@ export interface RunOptions {
   readonly seed: number
   readonly trace?: Trace | undefined
   readonly signal?: AbortSignal
+  /** Whether the program changes the client's modules, which no other run may then use. */
+  readonly patchesClient?: boolean
 }
 
 /** The main program of a run. It is given the process that it runs in. */
@@ -85,6 +88,7 @@ export const findSimulatedServer = (platform: string, env: NodeJS.ProcessEnv): s
 export class Simulator implements AsyncDisposable {
   readonly #launcher: Launcher
   readonly #reapers: readonly Reaper[]
+  readonly #modules: ModuleCopy[] = []
 
   private constructor(launcher: Launcher, reapers: readonly Reaper[]) {
     this.#launcher = launcher
@@ -104,10 +108,10 @@ export class Simulator implements AsyncDisposable {
   }
 
   /** Rejects with any exception or rejection that the program does not handle. */
-  async run<T>({ seed, trace, signal }: RunOptions, main: Main<T>): Promise<T> {
+  async run<T>({ seed, trace, signal, patchesClient }: RunOptions, main: Main<T>): Promise<T> {
     const emitter: NodeJS.EventEmitter = process
     const listeners = new Set(PROCESS_EVENTS.flatMap((event) => emitter.listeners(event)))
-    const world = new World(seed, this.#launcher, trace?.add)
+    const world = new World(seed, this.#launcher, trace?.add, patchesClient ? [] : this.#modules)
     try {
       return await drive(new SimulatedProcess(world, ELSEWHERE, { PATH: process.env.PATH }), main, signal)
     } finally {
@@ -121,6 +125,7 @@ export class Simulator implements AsyncDisposable {
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
+    this.#launcher.close()
     await Promise.all(this.#reapers.map((reaper) => reaper.close()))
   }
 }

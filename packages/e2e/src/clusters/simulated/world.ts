@@ -2,6 +2,7 @@ import { crc32 } from 'node:zlib'
 import { Random } from '../../base/random.js'
 import type { Tracer } from './network/connection.js'
 import { SimulatedNetwork } from './network/network.js'
+import { ModuleCopy } from './node/modules.js'
 import { Scheduler } from './scheduler.js'
 import type { Launcher } from './server/launcher.js'
 
@@ -14,11 +15,22 @@ export class World {
   readonly cleanups: (() => void)[] = []
   readonly #seed: number
   readonly #uses = new Map<string, number>()
+  readonly #copies: ModuleCopy[]
+  #copiesInUse = 0
 
-  constructor(seed: number, launcher: Launcher, trace: Tracer | undefined) {
+  /** `copies` are those of earlier runs, and get the further ones that this run needs. */
+  constructor(seed: number, launcher: Launcher, trace: Tracer | undefined, copies: ModuleCopy[]) {
+    this.#copies = copies
     this.#seed = seed
     this.launcher = launcher
     this.network = new SimulatedNetwork(this.scheduler, (purpose) => this.randomFor(purpose), trace)
+  }
+
+  takeModules(): ModuleCopy {
+    const copy = this.#copies[this.#copiesInUse] ?? new ModuleCopy()
+    this.#copies[this.#copiesInUse++] = copy
+    copy.reset()
+    return copy
   }
 
   /** Each purpose has its own random numbers, so removing one fault from a plan changes little else in its run. */

@@ -24,7 +24,7 @@ const SHRUNK_FAILURES = 3
 
 const describeReplay = ({ seed, mode, path }: Draw, hasHooks: boolean): string => {
   const further = [...(path.length > 0 ? ['--path', path.join(':')] : []), ...(hasHooks ? ['--hooks'] : [])]
-  return `  replay   ${replayCommand(['--mode', mode, '--seeds', String(seed), ...further])}`
+  return `  replay   ${replayCommand(['--mode', mode, '--seeds', String(seed), ...further, '--simulate'])}`
 }
 
 /** Runs the seeds and prints the result. Resolves with whether the run has passed. */

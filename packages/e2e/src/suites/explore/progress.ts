@@ -81,7 +81,10 @@ export class Progress {
   }
 
   replayable({ seed }: Plan, file: string): void {
-    this.#screen.print(`seed ${seed}  replay it with a trace:`, `    ${replayCommand(['explore', '--plan', file])}`)
+    this.#screen.print(
+      `seed ${seed}  replay it with a trace:`,
+      `    ${replayCommand(['explore', '--plan', file, '--simulate'])}`,
+    )
   }
 
   summary(): void {

@@ -3,46 +3,50 @@ import { createRequire, isBuiltin } from 'node:module'
 import { dirname } from 'node:path'
 import { compileFunction } from 'node:vm'
 
-/** Loads a CommonJS module by its absolute path. */
-export type Require = (file: string) => unknown
-
-interface CompiledModule {
-  readonly run: ReturnType<typeof compileFunction>
-  readonly require: NodeJS.Require
-  readonly resolved: Map<string, string>
-}
-
 const require = createRequire(import.meta.url)
-const compiled = new Map<string, CompiledModule>()
 
-/** The client keeps state in its modules. Its dependencies keep none, and run faster if they stay optimized. */
+/** The client keeps state in its modules. Its dependencies keep none. */
 const isShared = (file: string): boolean =>
   isBuiltin(file) || !file.endsWith('.js') || /\/node_modules\/(?!@switchmaster\/|.*\/node_modules\/)/.test(file)
 
-const compile = (filename: string): CompiledModule => {
-  const parameters = ['exports', 'require', 'module', '__filename', '__dirname']
-  const run = compileFunction(readFileSync(filename, 'utf8'), parameters, { filename })
-  const module = { run, require: createRequire(filename), resolved: new Map() }
-  compiled.set(filename, module)
-  return module
+/** A module's state is its variables and the objects that it constructs. Weak collections forget an earlier run by themselves. */
+const STATE = /^(?:let (\w+)(?: = (.*))?|(?:const )?([\w.]+) = (new (?!Weak|RegExp|(?:Set|Map)\([^)]).*));$/gm
+
+/** Makes a compiled module return a function that initializes its state again. */
+const withReset = (source: string): string => {
+  const assignments: string[] = []
+  const body = source.replace(STATE, (line, variable, value, constant, object) => {
+    assignments.push(`${variable ?? constant} = ${value ?? object};`)
+    return line.replace(/^const/, 'let  ')
+  })
+  return `${body}\nreturn () => { ${assignments.join(' ')} }`
 }
 
-/** Returns a loader with an empty cache, as a new process has. Each file is compiled only once, which is most of the cost. */
-export const freshRequire = (): Require => {
-  const modules = new Map<string, { exports: unknown }>()
-  const load: Require = (file) => {
-    const loaded = modules.get(file)
+/**
+ * One copy of the client's modules, for one simulated process at a time. It is reset between runs instead of loaded again,
+ * because new classes would invalidate all optimized code.
+ */
+export class ModuleCopy {
+  readonly #modules = new Map<string, { exports: unknown }>()
+  readonly #resets: (() => void)[] = []
+
+  /** Gives the modules the state that they have in a new process. */
+  reset(): void {
+    for (const reset of this.#resets) reset()
+  }
+
+  /** Loads a CommonJS module by its absolute path. */
+  require(filename: string): unknown {
+    const loaded = this.#modules.get(filename)
     if (loaded) return loaded.exports
-    if (isShared(file)) return require(file)
-    const { run, require: real, resolved } = compiled.get(file) ?? compile(file)
-    const requireHere = (id: string): unknown => {
-      if (!resolved.has(id)) resolved.set(id, real.resolve(id))
-      return load(resolved.get(id) as string)
-    }
+    if (isShared(filename)) return require(filename)
+    const parameters = ['exports', 'require', 'module', '__filename', '__dirname']
+    const run = compileFunction(withReset(readFileSync(filename, 'utf8')), parameters, { filename })
+    const real = createRequire(filename)
+    const requireHere = Object.assign((id: string) => this.require(real.resolve(id)), real)
     const module = { exports: {} }
-    modules.set(file, module)
-    run.call(module.exports, module.exports, Object.assign(requireHere, real), module, file, dirname(file))
+    this.#modules.set(filename, module)
+    this.#resets.push(run.call(module.exports, module.exports, requireHere, module, filename, dirname(filename)))
     return module.exports
   }
-  return load
 }

@@ -1,7 +1,7 @@
 import type { Random } from '../../../base/random.js'
 import type { ScheduledTask } from '../scheduler.js'
 import type { World } from '../world.js'
-import { freshRequire, type Require } from './modules.js'
+import type { ModuleCopy } from './modules.js'
 
 type Callback = () => void
 
@@ -25,7 +25,6 @@ export class SimulatedProcess {
   readonly host: string
   readonly env: NodeJS.ProcessEnv
   readonly random: Random
-  readonly require: Require = freshRequire()
   /** The timers and sockets that keep it alive, with Node's names for them. */
   readonly resources: Map<object, string> = new Map()
   idleMs = 0
@@ -38,6 +37,7 @@ export class SimulatedProcess {
   }
   readonly #loop = this.#turns()
   #wakeUp: ScheduledTask | undefined
+  #modules: ModuleCopy | undefined
   #busyUntil = 0
   #clockReads = 0
   #isPaused = false
@@ -48,6 +48,12 @@ export class SimulatedProcess {
     this.host = host
     this.env = env
     this.random = world.randomFor(`process on ${host}`)
+  }
+
+  /** Loads a CommonJS module by its absolute path. */
+  require(file: string): unknown {
+    this.#modules ??= this.world.takeModules()
+    return this.#modules.require(file)
   }
 
   /** Reading the clock takes time, so that a busy loop ends. */

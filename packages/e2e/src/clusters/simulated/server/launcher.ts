@@ -1,6 +1,7 @@
 import { execFileSync, spawn } from 'node:child_process'
 import { closeSync, existsSync, mkdirSync, openSync, readSync, rmSync, writeSync } from 'node:fs'
 import { basename, join } from 'node:path'
+import { HarnessError } from '../../../base/errors.js'
 import { FRAME_TYPES } from './shim.js'
 
 export interface Frame {
@@ -104,6 +105,16 @@ const openPipe = (path: string): readonly [readEnd: number, writeEnd: number] =>
   return ends
 }
 
+/** `start` has to give the process its ends of the pipes `path.in` and `path.out`. */
+const withPipes = (path: string, start: (input: number, output: number) => void): LockstepProcess => {
+  const [serverInput, input] = openPipe(`${path}.in`)
+  const [output, serverOutput] = openPipe(`${path}.out`)
+  start(serverInput, serverOutput)
+  closeSync(serverInput)
+  closeSync(serverOutput)
+  return new LockstepProcess(input, output)
+}
+
 /** Starts the real processes behind simulated servers, and owns their files. */
 export class Launcher {
   readonly redisServer: string
@@ -111,6 +122,7 @@ export class Launcher {
   readonly #library: string
   /** A process uses the pipes that are named after its index. */
   readonly #processes: LockstepProcess[] = []
+  readonly #forkServers = new Map<string, LockstepProcess>()
   #clusters = 0
 
   constructor(redisServer: string, library: string, folder: string) {
@@ -128,25 +140,41 @@ export class Launcher {
   launch(args: readonly string[], cwd: string, logFile: string, seed: number): LockstepProcess {
     let index = 0
     while (this.#processes[index]?.isAlive) index++
-    const [serverInput, input] = openPipe(join(this.#folder, `${index}.in`))
-    const [output, serverOutput] = openPipe(join(this.#folder, `${index}.out`))
-    const log = openSync(logFile, 'a')
-    spawn(this.redisServer, args, {
-      argv0: basename(this.redisServer),
-      cwd,
-      env: {
-        LD_PRELOAD: this.#library,
-        E2E_SIMULATION_SEED: String(seed),
-        MALLOC_CONF: ALLOCATOR,
-        JE_MALLOC_CONF: ALLOCATOR,
-        TZ: 'UTC0',
-      },
-      stdio: ['ignore', log, log, serverInput, serverOutput],
-    }).unref()
-    for (const fd of [log, serverInput, serverOutput]) closeSync(fd)
-    const started = new LockstepProcess(input, output)
+    const forkServer = this.#forkServerFor(args)
+    const path = join(this.#folder, String(index))
+    const data = Buffer.from(`${path}.in\0${path}.out\0${logFile}\0${cwd}\0`)
+    const started = withPipes(path, () => {
+      if (forkServer.takeTurn([{ type: 'fork', number: seed, data }]) === undefined)
+        throw new HarnessError('START_FAILED', `${this.redisServer} does not start with the simulation's library.`)
+    })
     this.#processes[index] = started
     return started
+  }
+
+  /** A fork server stops before `main()`, and copies itself for each server. That saves loading the program each time. */
+  #forkServerFor(args: readonly string[]): LockstepProcess {
+    const start = (input: number, output: number): void =>
+      spawn(this.redisServer, args, {
+        argv0: basename(this.redisServer),
+        cwd: this.#folder,
+        env: {
+          LD_PRELOAD: this.#library,
+          E2E_SIMULATION: '1',
+          MALLOC_CONF: ALLOCATOR,
+          JE_MALLOC_CONF: ALLOCATOR,
+          TZ: 'UTC0',
+        },
+        stdio: ['ignore', 'ignore', 'inherit', input, output],
+      }).unref()
+    const key = args.join(' ')
+    const forkServer =
+      this.#forkServers.get(key) ?? withPipes(join(this.#folder, `fork-${this.#forkServers.size}`), start)
+    this.#forkServers.set(key, forkServer)
+    return forkServer
+  }
+
+  close(): void {
+    for (const each of this.#forkServers.values()) each.kill()
   }
 
   /** Kills the servers of a run, and removes their files. */

@@ -3,7 +3,7 @@ import type { Preload } from '../../local/preload.js'
 /**
  * The frames between a server and the simulator. Each has a header of three 32-bit integers: its type, a number that is
  * usually a connection's id, and the length of its data. The two sides take turns: `run` ends the simulator's turn, and
- * `wait` or `exit` the server's.
+ * `wait` or `exit` the server's. `fork` asks a fork server for a new server.
  */
 export const FRAME_TYPES = [
   'data',
@@ -16,6 +16,7 @@ export const FRAME_TYPES = [
   'run',
   'wait',
   'exit',
+  'fork',
 ] as const
 
 const PRELUDE = `
@@ -24,6 +25,7 @@ const PRELUDE = `
 #include <dlfcn.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <limits.h>
 #include <poll.h>
 #include <pthread.h>
 #include <semaphore.h>
@@ -156,12 +158,42 @@ static void report_exit(int code, void *unused) {
   if (!is_forked) end_turn(FRAME_EXIT, code);
 }
 
+static void redirect(int target, int fd) {
+  if (dup2(fd, target) < 0) abort();
+}
+
+// Returns in each child. A request has the seed, and four paths: the two pipes, the log and the working directory.
+static void serve_forks(void) {
+  static const int modes[] = {O_RDONLY, O_WRONLY, O_WRONLY | O_APPEND | O_CREAT};
+  signal(SIGCHLD, SIG_IGN);
+  while (1) {
+    Header header;
+    char paths[4 * PATH_MAX], *path = paths;
+    int fds[3];
+    take((char *)&header, sizeof header);
+    take(paths, header.length);
+    for (int index = 0; index < 3; index++, path += strlen(path) + 1) fds[index] = openat(AT_FDCWD, path, modes[index], 0644);
+    int is_child = REAL(fork)() == 0;
+    if (is_child) {
+      seed = header.number;
+      signal(SIGCHLD, SIG_DFL);
+      redirect(FROM_SIMULATOR, fds[0]);
+      redirect(TO_SIMULATOR, fds[1]);
+      redirect(STDOUT_FILENO, fds[2]);
+      redirect(STDERR_FILENO, fds[2]);
+      if (chdir(path) < 0) abort();
+    }
+    for (int index = 0; index < 3; index++) close(fds[index]);
+    if (is_child) return;
+    end_turn(FRAME_WAIT, 0);
+  }
+}
+
 __attribute__((constructor)) static void join_simulation(void) {
-  const char *text = getenv("E2E_SIMULATION_SEED");
-  if (!text) return;
-  seed = atoi(text);
+  if (!getenv("E2E_SIMULATION")) return;
   // Ctrl-C must not reach the server, which exits when its pipe closes.
   setpgid(0, 0);
+  serve_forks();
   on_exit(report_exit, NULL);
   await_turn();
 }
@@ -461,6 +493,13 @@ char *getcwd(char *path, size_t capacity) { return strcpy(path, "."); }
 int getrusage(__rusage_who_t who, struct rusage *usage) {
   memset(usage, 0, sizeof *usage);
   return 0;
+}
+
+// A server refreshes the allocator's statistics ten times a second, which is most of what it costs when idle.
+int mallctl(const char *name, void *old, size_t *old_length, void *new, size_t new_length) {
+  static __typeof__(&mallctl) real;
+  if (!real) real = REAL(mallctl);
+  return strcmp(name, "epoch") ? real(name, old, old_length, new, new_length) : 0;
 }
 
 void srandom(unsigned ignored) { REAL(srandom)(seed); }
