@@ -119,7 +119,7 @@ const isDoubtful = ({ claim, votes }: Support, { views, promoted }: TopologyStat
 
 /** Only what the candidate and the masters themselves say; what the sentinels say is for {@link believe}. */
 export const beliefAfter = (
-  { belief, phase, views }: TopologyState,
+  { belief, phase, views, pending }: TopologyState,
   observation: Observation,
   now: number,
   { promote, confirmTimeoutMs, fenceTimeoutMs }: Policy,
@@ -131,6 +131,8 @@ export const beliefAfter = (
       const { candidate } = observation
       if (promote !== 'early' || !sameAddress(choiceOf(phase)?.candidate, candidate)) return belief
       if (sameAddress(claim.address, candidate)) return belief
+      // A promotion that has missed its confirmation once would lose the writes of a second early switch too.
+      if (pending.some((each) => each.hasSwitchedEarly && sameAddress(each.candidate, candidate))) return belief
       const leaders = leadersTo(candidate, phase).filter((leader) => views.get(leader)?.status !== 'lost')
       // Whoever could confirm it is gone: the others will turn the candidate back, or promote another one.
       if (leaders.length === 0) return belief

@@ -104,6 +104,8 @@ const reviewed = (
     orphanedAt: isOrphan ? (before.orphanedAt ?? now) : undefined,
     masterAt: role === 'master' ? now : before.masterAt,
     disputedAt: before.disputedAt ?? (isDisputed ? now : undefined),
+    hasSwitchedEarly:
+      before.hasSwitchedEarly || (belief?.type === 'provisional' && sameAddress(belief.claim.address, candidate)),
   }
   return now < expiresAt(after) ? after : undefined
 }
@@ -147,7 +149,9 @@ export const withBegun = (
   const known = state.pending.find(({ candidate }) => sameAddress(candidate, found.candidate))
   const leaders = [...new Set([...(known?.leaders ?? []), ...found.leaders])]
   const others = state.pending.filter((promotion) => promotion !== known)
-  return [...others, { ...found, leaders, since: now }].slice(-MOST_PENDING)
+  return [...others, { ...found, leaders, since: now, hasSwitchedEarly: known?.hasSwitchedEarly ?? false }].slice(
+    -MOST_PENDING,
+  )
 }
 
 /** Whether a pending promotion could discard a write to the master that is believed now. */

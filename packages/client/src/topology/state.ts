@@ -104,6 +104,8 @@ export interface PendingPromotion {
   readonly masterAt?: number | undefined
   /** When its last leader first said that the failover had ended with another master. */
   readonly disputedAt?: number | undefined
+  /** Whether the client has already switched to the candidate before a confirmation. */
+  readonly hasSwitchedEarly: boolean
 }
 
 /**

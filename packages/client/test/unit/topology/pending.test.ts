@@ -95,3 +95,29 @@ it('an answer that was given before the choice does not make the promotion void'
   const world = failingOver().answer('s1', claim(1, 1))
   expect(seconds(world, 3).state.fence.type).toBe('closed')
 })
+
+describe('a leader that still pursues its candidate after a rollback', () => {
+  const promoted = { type: 'candidate-promoted', candidate: node(2) } as const
+  const seen = { type: 'candidate-seen', candidate: node(2), master: node(1), sentinel: 's1' } as const
+  const returned = () => {
+    const rolledBack = seconds(failingOver().hear(promoted).hear({ type: 'lost', sentinel: 's1' }), 4)
+    return pursues(rolledBack)
+      .hear({ ...seen, by: 'answer' })
+      .hear(promoted)
+  }
+
+  it('gets no second early switch', () => {
+    const world = returned()
+    expect([world.master, world.state.fence.type]).toEqual([node(1), 'closed'])
+  })
+
+  it('is followed once it confirms the promotion', () => {
+    const world = returned().answer('s1', claim(2, 2))
+    expect([world.master, world.state.fence.type]).toEqual([node(2), 'open'])
+  })
+
+  it('gets an early switch in its next failover', () => {
+    const aborted = returned().hear({ type: 'failover-ended', master: node(1), sentinel: 's1' })
+    expect(aborted.hear(seen).hear(promoted).master).toEqual(node(2))
+  })
+})
