@@ -174,6 +174,8 @@ export class Sampler {
     if (!this.#isReady) this.request(subscriber)
     else if (this.#pending.length === 0) this.#ask(0)
     if (this.#mayAsk && this.mayWait) this.#ask(PROMPT_MS)
+    // A WAIT that was delayed on its way has outlasted its wake-up, and the lease would take the master for silent.
+    else if (this.#isReady && !this.#mayAsk) this.#wake()
   }
 
   /** A client that reports losses has written. The reports need the server's history, and signs that it has lived on. */
@@ -348,8 +350,10 @@ export class Sampler {
     const [next] = this.#pending
     if (next === undefined || next.due === next.sentAt) return
     const ms = Math.ceil(next.due - next.sentAt) + 2 * ROUNDING_MS
-    this.#cancelWake = this.#clock.after(ms, () => this.#connection?.socket.write(EMPTY_COMMAND))
+    this.#cancelWake = this.#clock.after(ms, this.#wake)
   }
+
+  readonly #wake = (): void => void this.#connection?.socket.write(EMPTY_COMMAND)
 
   #ask(waitMs: number): void {
     const sentAt = this.#clock.now()
