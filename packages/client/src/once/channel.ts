@@ -542,7 +542,12 @@ export class Channel {
     return isOverdue
   }
 
-  /** Rejects the commands whose limit has passed. The time runs only while something is known to be in their way. */
+  /** The time that counts toward an entry's limit. It runs only while something is known to be in the way. */
+  waitedMs(entry: Entry, now: number): number {
+    return entry.waitedBeforeMs + now - Math.max(this.#parts.obstacles.since ?? now, entry.since)
+  }
+
+  /** Rejects the commands whose limit has passed. */
   #expire(releasable: number): void {
     const { clock, connector, doubtMs, waitMs, waitsForResync, obstacles } = this.#parts
     const { since } = obstacles
@@ -550,9 +555,10 @@ export class Channel {
     const now = clock.now()
     const lacksReplicas = waitsForResync && !obstacles.isFailingOver && !this.#isLeaving
     const { resync } = connector.watch.replication
-    if (lacksReplicas && resync.allowsWaiting(connector, now - since, Math.min(doubtMs, waitMs))) return
+    const longestMs = now - since + (this.backlog.first?.waitedBeforeMs ?? 0)
+    if (lacksReplicas && resync.allowsWaiting(connector, longestMs, Math.min(doubtMs, waitMs))) return
     for (const entry of this.backlog) {
-      const waited = now - Math.max(since, entry.since)
+      const waited = this.waitedMs(entry, now)
       if (waited < Math.min(doubtMs, waitMs)) return
       const isHeld = entry.hasReply ? entry.ticket > releasable : entry.isWaiting && isWrite(entry)
       if (isHeld && waited >= (this.#sender.mayHaveBeenExecuted(entry) ? doubtMs : waitMs))

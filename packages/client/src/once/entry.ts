@@ -110,6 +110,8 @@ export class Entry {
   readonly command: Sendable
   /** When it was queued on this connection. */
   readonly since: number
+  /** For how long obstacles have held it on earlier connections to the same master. */
+  waitedBeforeMs = 0
   /** The name and the arguments that `data` encodes. Those of the command can change afterwards. */
   call: Call
   data: Data

@@ -28,7 +28,11 @@ import { OldConnections } from './old-connections.js'
 import type { ClientParts } from './parts.js'
 
 /** The doubt stays with a command while it passes through the queues of ioredis and the gate. */
-type Doubted = Sendable & { doubt?: Doubt | undefined }
+type Doubted = Sendable & {
+  doubt?: Doubt | undefined
+  /** How much of its time limit it has used up on the master with this replication ID. */
+  waited?: { readonly history: string; readonly ms: number }
+}
 
 /** Whether a direct command can be sent again, even if it is the rest of a pipeline or belongs to its connection. */
 const mayResend = (command: Sendable, table: CommandTable): boolean => {
@@ -124,6 +128,7 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
       entry.inherit(command.doubt)
       command.doubt = undefined
     }
+    if (command.waited && command.waited.history === channel.server?.history) entry.waitedBeforeMs = command.waited.ms
     channel.backlog.add(entry)
   }
 
@@ -140,6 +145,8 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
     const { durable } = options
     const socket = redis.socket as Socket
     this.#marker.databases.add(redis.database)
+    // A reset fences only the marker of one database, and the lost connection may have written to another.
+    if (this.#marker.databases.size > 1) this.#oldConnections.lost(undefined)
     this.#firstReset = Promise.withResolvers()
     this.#firstReset.promise.catch(() => {})
     const channel = new Channel({
@@ -195,6 +202,7 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
     for (const [index, entry] of entries.entries()) {
       const { kind, route, hasReply, earlier } = entry
       const command: Doubted = entry.command
+      if (channel && history) command.waited = { history, ms: channel.waitedMs(entry, clock.now()) }
       const isRewound = !isRestUnexecuted && channel?.isRewound(entry) === true
       const isSent = isRewound || (route !== undefined && (hasReply || !isRestUnexecuted))
       const isUnmarked = entry.unbatched !== undefined || (route === 'plain' && sendsMessage(entry))

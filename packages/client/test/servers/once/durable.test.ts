@@ -182,3 +182,11 @@ it('keeps a write that is in doubt through a failover that outlasts fenceTimeout
   await holdFailover(cluster, redis, meanwhile, nodeAt)
   expect(await answer).toBe(2)
 })
+
+it('reaches its time limit although its connection is cut more often than that', async () => {
+  const redis = await stage.client({ durable: { timeoutMs: 1000 } })
+  await redis.incr('n')
+  for (const replica of stage.cluster.replicas) await stage.cluster.pause(replica)
+  using _cuts = setInterval(() => stage.relay.cut(), 500)
+  expect(await result(redis.incr('n'))).toMatch(/ unknown$/)
+})

@@ -390,3 +390,16 @@ describe('after a lost connection', () => {
     expect(await redis.incr('n')).toBe(1)
   })
 })
+
+it('a write that has timed out in one database does not run behind a later write in another', async () => {
+  const redis = await stage.client({ commandTimeout: 1000 })
+  await redis.incr('n')
+  const delay = stage.relay.delay()
+  await results([redis.incr('n'), redis.select(1)])
+  const reconnected = new Promise((resolve) => redis.once('ready', resolve))
+  delay.abandon()
+  await reconnected
+  await redis.incr('later')
+  await delay.release()
+  expect(await stage.ask('GET', 'n')).toBe('1')
+})
