@@ -48,7 +48,9 @@ export const hasInherited = (
 /** The same during a failover, for everything that the old master has executed. `undefined`: that is not decided yet. */
 export const hasSurvived = (old: ReplicationInfo, next: ReplicationInfo | undefined): boolean | undefined => {
   // A demoted master is granted a partial resync, and keeps its former history, only if it is not ahead of the new one.
-  if (old.role === 'slave') return old.linked ? hasParent(old) : undefined
+  if (old.role === 'slave' && old.linked) return hasParent(old)
+  // Until then it reports its own last offset, or 1 once it has discarded that for a full resync.
+  if (old.role === 'slave') return (old.offset > 1 && hasInherited(next, old)) || undefined
   if (next?.role === 'master') return hasInherited(next, old)
   return next?.history === old.history && next.offset >= old.offset ? true : undefined
 }

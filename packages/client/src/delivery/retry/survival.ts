@@ -2,7 +2,7 @@ import { type Address, sameAddress } from '../../base/address.js'
 import { afterSteps } from '../../base/clock.js'
 import { sleep } from '../../base/sleep.js'
 import { hasSurvived } from '../../replication/lineage.js'
-import { serverOf } from '../../server/description.js'
+import { type ServerDescription, serverOf } from '../../server/description.js'
 import type { ReplicationInfo } from '../../server/replication.js'
 import { askOnce, type Identity } from '../../server/role.js'
 import type { DeliveryOptions } from '../options.js'
@@ -16,7 +16,7 @@ type SurvivalParts = Pick<DeliveryOptions, 'redis' | 'connector' | 'clock' | 'fa
 export class SurvivalCheck {
   readonly #parts: SurvivalParts
   readonly #node: Address | undefined
-  readonly #runId: string | undefined
+  readonly #server: ServerDescription | undefined
   readonly #limit = new AbortController()
   #stopWatching: (() => void) | undefined
   #stopTimer: (() => void) | undefined
@@ -25,7 +25,7 @@ export class SurvivalCheck {
   constructor(parts: SurvivalParts) {
     this.#parts = parts
     this.#node = parts.connector.target
-    this.#runId = serverOf(parts.redis.socket)?.runId
+    this.#server = serverOf(parts.redis.socket)
   }
 
   get isReplaced(): boolean {
@@ -45,8 +45,8 @@ export class SurvivalCheck {
     let old = await this.#askOld()
     while (!this.#isCalledOff) {
       if (this.#limit.signal.aborted || connector.isDisconnecting) return false
-      const isMaster = old?.role === 'master'
-      const next = isMaster ? await this.#ask(this.isReplaced ? watch.master : watch.candidate) : undefined
+      const hasOwnOffset = old && (old.role === 'master' || old.history === this.#server?.replication?.history)
+      const next = hasOwnOffset ? await this.#ask(this.isReplaced ? watch.master : watch.candidate) : undefined
       const verdict = old ? hasSurvived({ ...old, offset: Math.min(old.offset, needed()) }, next?.replication) : false
       // Until the switch, the failover can still be called off.
       if (verdict || (verdict === false && this.isReplaced)) return verdict
@@ -94,7 +94,7 @@ export class SurvivalCheck {
     const answer = await this.#ask(this.#node)
     if (answer === undefined) return attempts > 1 ? this.#askOld(attempts - 1) : undefined
     // A server that has restarted knows nothing about the writes of its predecessor.
-    return answer.runId === this.#runId ? answer.replication : undefined
+    return answer.runId === this.#server?.runId ? answer.replication : undefined
   }
 
   async #ask(node: Address | undefined): Promise<Identity | undefined> {

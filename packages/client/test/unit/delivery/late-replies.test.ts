@@ -29,7 +29,9 @@ it.each([
   ['a master of another history', OLD, node({ history: 'new', formerHistory: 'other', formerEnd: 500 }), false],
   ['a demoted master after a partial resync', node({ role: 'slave', linked: true, formerEnd: 101 }), undefined, true],
   ['a demoted master after a full resync', node({ role: 'slave', linked: true }), promotedAt(100), false],
-  ['a demoted master before its resync', node({ role: 'slave', formerEnd: 50 }), promotedAt(100), undefined],
+  ['a demoted master before its resync', node({ role: 'slave', formerEnd: 50 }), promotedAt(100), true],
+  ['a demoted master that is ahead', node({ role: 'slave', formerEnd: 50 }), promotedAt(99), undefined],
+  ['a demoted master during a full resync', node({ role: 'slave', offset: 1 }), promotedAt(99), undefined],
 ])('survival of the writes, judged by %s', (_, old, next, expected) => {
   expect(hasSurvived(old, next)).toBe(expected)
 })

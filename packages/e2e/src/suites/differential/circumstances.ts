@@ -61,12 +61,11 @@ export const anyCircumstances = (kind: Kind): fc.Arbitrary<Circumstances> =>
 
 /**
  * Without exactly-once writes, a reply that is read over 40 ms after the sentinels' choice may count as lost. Only a switchover
- * rules that out, if the demoted master reaches the next one within a second.
+ * rules that out.
  */
 export const withoutLateReplies = (drawn: Circumstances, kind: Kind): Circumstances => {
   const { stall, replyLagMs, ...others } = drawn
-  const { ackLag } = drawn
-  if (kind === 'switchover') return { ...drawn, ...(ackLag && { ackLag: { ...ackLag, ms: Math.min(ackLag.ms, 100) } }) }
+  if (kind === 'switchover') return drawn
   const isEarly = stall?.at === 'requested' || stall?.at === 'stopping'
   return { ...others, ...(stall && !isEarly && { stall }), ...(replyLagMs && { replyLagMs: Math.min(replyLagMs, 20) }) }
 }
