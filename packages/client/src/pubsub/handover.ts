@@ -200,7 +200,8 @@ export class Handover {
       if (relay === 'follows') return
       const isOverdue = clock.now() - startedAt > (old.role === 'master' ? DEMOTION_MS : 2 * DEMOTION_MS)
       if (this.#hasCaughtUp && (relay === 'never' || isOverdue)) {
-        this.#mayOverlap = old.history === next.history
+        // The old master may have followed the next one between two polls, and then have been promoted again.
+        this.#mayOverlap = old.history === next.history || old.formerHistory === next.history
         this.#fail('not-replicated')
       }
     }
