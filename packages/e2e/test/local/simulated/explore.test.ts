@@ -1,5 +1,5 @@
 import { execSync, spawnSync } from 'node:child_process'
-import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { globSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { drawPlanWithHooks } from '../../../src/suites/explore/plan/draw.js'
@@ -24,11 +24,14 @@ describe('explore --simulate', { timeout: 900_000 }, () => {
     expect(await explore('--simulate', ...args.split(' '))).toContain('13 of 13 schedules passed')
   })
 
-  // This seed meets its fault on Redis 7.0. Another server gives it another timing.
-  it('passes when a rival failover brings back the writes of a rollback', async () => {
-    expect(await explore('--simulate', '--seeds', '5125', '--default-options', '--hooks')).toContain(
-      '1 of 1 schedules passed',
-    )
+  // These seeds meet their faults on Redis 7.0. Another server gives them another timing.
+  it.for([
+    ['a rival failover brings back the writes of a rollback', '5125 --default-options --hooks'],
+    ['a frozen leader returns after a rollback', '9035'],
+    ["a WAIT of the lease's question is delayed on its way", '9071'],
+    ["the old master is promoted again during a subscriber's handover", '20073 --hooks'],
+  ])('passes when %s', async ([, args]) => {
+    expect(await explore('--simulate', '--seeds', ...args.split(' '))).toContain('1 of 1 schedules passed')
   })
 
   it('passes when only a faulty sentinel names the new master', async () => {
@@ -47,18 +50,22 @@ describe('explore --simulate', { timeout: 900_000 }, () => {
     )
   })
 
-  it('gives a seed the same trace, history and logs, whatever has run before it', async () => {
-    const filesAfter = async (seeds: string) => {
-      await explore('--simulate', '--trace', '--hooks', '--seeds', seeds)
-      const folder = join(report, 'seed-6-simulated-hooks')
-      const files = readdirSync(folder).map((name) => [name, readFileSync(join(folder, name), 'utf8')])
-      rmSync(folder, { recursive: true })
-      return Object.fromEntries(files)
-    }
-    const [alone, second] = [await filesAfter('6'), await filesAfter('8,6')]
-    expect(alone['trace.txt']).toMatch(/sentinel-\d > redis-\d .*SLAVEOF NO ONE/i)
-    expect(Object.keys(alone).filter((name) => alone[name] !== second[name])).toEqual([])
-  })
+  // A client's state that outlasts a run would show here.
+  it.for(['--hooks', '--durable=true'])(
+    'gives a seed the same files with %s, whatever has run before',
+    async (flag) => {
+      const filesAfter = async (seeds: string) => {
+        await explore('--simulate', '--trace', '--jobs', '1', flag, '--seeds', seeds)
+        const names = globSync('seed-*/*', { cwd: report })
+        const files = names.map((name) => [name, readFileSync(join(report, name), 'utf8')])
+        for (const name of names) rmSync(join(report, name))
+        return Object.fromEntries(files)
+      }
+      const [forward, backward] = [await filesAfter('6,8,18'), await filesAfter('18,8,6')]
+      expect(Object.values(forward).some((text) => /sentinel-\d > redis-\d .*SLAVEOF NO ONE/i.test(text))).toBe(true)
+      expect(Object.keys(forward).filter((name) => forward[name] !== backward[name])).toEqual([])
+    },
+  )
 
   it('shrinks a failure, and prints a command that replays it with a trace', async ({ onTestFinished }) => {
     const copy = await copyWith(UNBOUNDED_DOUBT)

@@ -14,7 +14,8 @@ const NEWEST_REDIS = fileURLToPath(
 
 /** Seeds are tried in batches of 30, until one shows the fault. */
 const batchesFor = ({ through, mode = 'default', isSimulated }: Fault): readonly string[] => {
-  const all = Array.from({ length: isSimulated ? 1800 : through ? 900 : 300 }, (_, index) => index + 1)
+  const first = isSimulated ? 1 + Math.floor(Math.random() * 1e9) : 1
+  const all = Array.from({ length: isSimulated ? 1800 : through ? 900 : 300 }, (_, index) => first + index)
   const seeds = all.filter((seed) => through === undefined || kindOf(seed, mode) === through)
   return Array.from({ length: seeds.length / 30 }, (_, index) => seeds.slice(30 * index, 30 * index + 30).join())
 }

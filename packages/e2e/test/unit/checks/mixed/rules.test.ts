@@ -270,6 +270,14 @@ test('A switchover() that made the master follow a node that no sentinel had cho
   expect(judged(selected(3200, OLD), refused)).toEqual([])
   expect(judged(told(3400, '+convert-to-slave', `slave ${NEW} ${to} @ mymaster ${from}`))).toEqual([])
 
+  const withHook = (...more: readonly EvidenceLine[]) => {
+    const recording = schedule({ evidence: [...evidence, ...more].sort((one, other) => one.at - other.at) })
+    return misled({ ...recording, run: { ...recording.run, cluster: { ...recording.run.cluster, hooks: true } } })
+  }
+  expect(judged(selected(2800, OLD))).toHaveLength(1)
+  expect(withHook(selected(2800, OLD))).toEqual([])
+  expect(withHook(selected(2800, OLD), told(2900, '+switch-master', `mymaster ${from} ${to}`))).toHaveLength(1)
+
   const first = (follows: string, ...more: readonly EvidenceLine[]) =>
     misled(
       schedule({
