@@ -18,6 +18,9 @@ export const PENDING_MS = 600_000
 /** A leader tells the other sentinels of a promotion within a tick of its timer, whatever it tells this client. */
 const DISPUTED_MS = 1000
 
+/** Within this time of the choice, the other sentinels' failover hooks complete a promotion that its leader has forgotten. */
+const STANDBY_MS = 2500
+
 /** An answer that arrives this soon after a choice may have been given before it. */
 const OVERTAKEN_MS = 500
 
@@ -34,8 +37,8 @@ const isBacked = ({ candidate, leaders }: PendingPromotion, { views }: TopologyS
   [...views.values()].some((view) => namesAsMaster(view, candidate))
 
 /** When a promotion is given up although no evidence has come. */
-export const expiresAt = ({ since, orphanedAt, masterAt = since, disputedAt }: PendingPromotion): number => {
-  const limit = Math.min(since + PENDING_MS, (disputedAt ?? Number.POSITIVE_INFINITY) + DISPUTED_MS)
+export const expiresAt = ({ since, orphanedAt, masterAt = since, disputedUntil }: PendingPromotion): number => {
+  const limit = Math.min(since + PENDING_MS, disputedUntil ?? Number.POSITIVE_INFINITY)
   if (orphanedAt === undefined) return limit
   return Math.min(Math.max(orphanedAt, masterAt) + ABANDONED_MS, orphanedAt + ORPHANED_MS, limit)
 }
@@ -44,6 +47,13 @@ export const expiresAt = ({ since, orphanedAt, masterAt = since, disputedAt }: P
 const reportsResult = ({ epoch }: PendingPromotion, observation: Observation): boolean =>
   observation.type === 'announced' ||
   (observation.type === 'answered' && observation.answer !== 'unknown-name' && observation.answer.epoch > epoch)
+
+/** Until when the other sentinels may still report a promotion that its last leader has dropped. */
+const disputeEndsAt = (promotion: PendingPromotion, observation: Observation, now: number): number => {
+  if (reportsResult(promotion, observation)) return now + DISPUTED_MS
+  // The hook pauses a live master. One that was down can return, and accept writes that the promotion then discards.
+  return promotion.wasMasterDown && observation.type !== 'failover-ended' ? promotion.since + STANDBY_MS : now
+}
 
 /** The sentinel that an observation shows not to pursue this promotion, if there is one. */
 const disownedBy = (
@@ -87,8 +97,8 @@ const reviewed = (
   const gone = disownedBy(before, observation, now)
   const remaining = before.leaders.filter((leader) => leader !== gone)
   // One sentinel's word for another result does not send writes back before the others could contradict it.
-  const isDisputed =
-    remaining.length === 0 && reportsResult(before, observation) && !sameAddress(belief?.claim.address, candidate)
+  const disputedUntil = disputeEndsAt(before, observation, now)
+  const isDisputed = remaining.length === 0 && now < disputedUntil && !sameAddress(belief?.claim.address, candidate)
   const leaders = isDisputed ? before.leaders : remaining
   if (leaders.length === 0) return undefined
   const role =
@@ -103,7 +113,7 @@ const reviewed = (
     leaders,
     orphanedAt: isOrphan ? (before.orphanedAt ?? now) : undefined,
     masterAt: role === 'master' ? now : before.masterAt,
-    disputedAt: before.disputedAt ?? (isDisputed ? now : undefined),
+    disputedUntil: before.disputedUntil ?? (isDisputed ? disputedUntil : undefined),
     hasSwitchedEarly:
       before.hasSwitchedEarly || (belief?.type === 'provisional' && sameAddress(belief.claim.address, candidate)),
   }
@@ -119,12 +129,13 @@ const begun = (
   { belief, phase, views }: TopologyState,
   observation: Observation,
   told: readonly Consequence[],
-): Pick<PendingPromotion, 'candidate' | 'leaders' | 'epoch'> | undefined => {
+): Pick<PendingPromotion, 'candidate' | 'leaders' | 'epoch' | 'wasMasterDown'> | undefined => {
   if (belief === undefined) return undefined
   const { address, epoch } = belief.claim
   const choice = choiceOf(phase)
   if (choice && told.some(({ type }) => type === 'candidate-selected')) {
-    return { candidate: choice.candidate, leaders: [choice.leader], epoch }
+    const wasMasterDown = phase.type === 'failing-over' && phase.reason === 'master-down'
+    return { candidate: choice.candidate, leaders: [choice.leader], epoch, wasMasterDown }
   }
   // Nobody has announced it, so any sentinel may be its leader.
   if (observation.type === 'replica-promoted' && !sameAddress(observation.replica, address)) {

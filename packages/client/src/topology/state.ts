@@ -102,8 +102,10 @@ export interface PendingPromotion {
   readonly orphanedAt?: number | undefined
   /** When the candidate last answered as a master. */
   readonly masterAt?: number | undefined
-  /** When its last leader first said that the failover had ended with another master. */
-  readonly disputedAt?: number | undefined
+  /** Whether the sentinels had marked the old master as down. */
+  readonly wasMasterDown?: boolean
+  /** Defined once its last leader has dropped it, while the other sentinels may still report it. */
+  readonly disputedUntil?: number | undefined
   /** Whether the client has already switched to the candidate before a confirmation. */
   readonly hasSwitchedEarly: boolean
 }

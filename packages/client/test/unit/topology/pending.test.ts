@@ -121,3 +121,23 @@ describe('a leader that still pursues its candidate after a rollback', () => {
     expect(aborted.hear(seen).hear(promoted).master).toEqual(node(2))
   })
 })
+
+describe('a leader that is reset while it replaces a master that was down', () => {
+  const reset = () =>
+    settled()
+      .hear({ type: 'master-down', master: node(1) })
+      .hear({ type: 'candidate-seen', candidate: node(2), master: node(1), sentinel: 's1' })
+      .wait(600)
+      .hear({ type: 'forgotten', sentinel: 's1' })
+      .answer('s1', claim(1, 1))
+
+  it('leaves the other sentinels the time to complete the promotion', () => {
+    const world = seconds(reset(), 1).answer('s2', claim(2, 2)).answer('s3', claim(2, 2))
+    expect(world.tellings('released')).toMatchObject([{ reason: 'switched' }])
+  })
+
+  it('gives the writes back to the old master if they do not', () => {
+    const world = seconds(reset(), 2)
+    expect([world.master, world.state.fence.type]).toEqual([node(1), 'open'])
+  })
+})
