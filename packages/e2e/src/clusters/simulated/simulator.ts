@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs'
 import { mkdtemp } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -81,6 +82,8 @@ export const findSimulatedServer = (platform: string, env: NodeJS.ProcessEnv): s
   const redisServer = findRedisServer(undefined, env)
   // The child of Redis 6 talks with its parent while it rewrites the append-only file.
   if (isRedis6(redisServer)) throw refuse('Redis 7.0 or later, or Valkey')
+  if (readFileSync(redisServer).toString('latin1', 0, 2) === '#!')
+    throw refuse(`the server itself, but ${redisServer} is a script`)
   return redisServer
 }
 
@@ -100,11 +103,11 @@ export class Simulator implements AsyncDisposable {
     const folder = await mkdtemp(join(tmpdir(), 'switchmaster-'))
     // The servers' files are faster in memory, but that file system often forbids loading a library.
     const inMemory = await mkdtemp('/dev/shm/switchmaster-').catch(() => folder)
-    const reapers = [new Reaper(folder), new Reaper(inMemory)]
+    const reapers = [new Reaper(folder), new Reaper(inMemory)] as const
     const library = join(folder, 'shim.so')
     await buildPreload(SHIM, library, [redisServer])
     installGlobals()
-    return new Simulator(new Launcher(redisServer, library, inMemory), reapers)
+    return new Simulator(new Launcher(redisServer, library, inMemory, reapers[1]), reapers)
   }
 
   /** Rejects with any exception or rejection that the program does not handle. */
@@ -125,7 +128,6 @@ export class Simulator implements AsyncDisposable {
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
-    this.#launcher.close()
     await Promise.all(this.#reapers.map((reaper) => reaper.close()))
   }
 }

@@ -27,7 +27,8 @@ export class World {
   }
 
   takeModules(): ModuleCopy {
-    const copy = this.#copies[this.#copiesInUse] ?? new ModuleCopy()
+    const earlier = this.#copies[this.#copiesInUse]
+    const copy = earlier?.isReusable ? earlier : new ModuleCopy()
     this.#copies[this.#copiesInUse++] = copy
     copy.reset()
     return copy

@@ -1,6 +1,7 @@
 // Simulates and judges one plan after another. Starting a process for each would take longer than the run.
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import { inspect } from 'node:util'
 import { Trace } from '../../clusters/simulated/network/trace.js'
 import { Simulator } from '../../clusters/simulated/simulator.js'
 import { serveRpc } from '../../processes/rpc-server.js'
@@ -27,7 +28,8 @@ serveRpc({
       await simulator.run({ seed: plan.seed, trace }, (harness) => runPlan(plan, folder, signal, simulatedIn(harness)))
     } catch (error) {
       if (trace) await writeFile(join(folder, 'trace.txt'), trace.toString())
-      throw error
+      // Only the message reaches the parent, and a replay has to show where the error came from.
+      throw trace ? new Error(inspect(error)) : error
     }
     if (trace) await writeTrace(folder, trace.entries)
     return judgeRun(folder)

@@ -27,6 +27,8 @@ const withReset = (source: string): string => {
  * because new classes would invalidate all optimized code.
  */
 export class ModuleCopy {
+  /** A bundler writes state in other forms than the compiler, so the published client is loaded again for each run. */
+  isReusable = true
   readonly #modules = new Map<string, { exports: unknown }>()
   readonly #resets: (() => void)[] = []
 
@@ -41,6 +43,7 @@ export class ModuleCopy {
     if (loaded) return loaded.exports
     if (isShared(filename)) return require(filename)
     const parameters = ['exports', 'require', 'module', '__filename', '__dirname']
+    this.isReusable &&= /\/client\/dist\//.test(filename)
     const run = compileFunction(withReset(readFileSync(filename, 'utf8')), parameters, { filename })
     const real = createRequire(filename)
     const requireHere = Object.assign((id: string) => this.require(real.resolve(id)), real)

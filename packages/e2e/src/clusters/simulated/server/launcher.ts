@@ -2,6 +2,7 @@ import { execFileSync, spawn } from 'node:child_process'
 import { closeSync, existsSync, mkdirSync, openSync, readSync, rmSync, writeSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { HarnessError } from '../../../base/errors.js'
+import type { Reaper } from '../../../processes/reaper.js'
 import { FRAME_TYPES } from './shim.js'
 
 export interface Frame {
@@ -120,12 +121,14 @@ export class Launcher {
   readonly redisServer: string
   readonly #folder: string
   readonly #library: string
+  readonly #reaper: Reaper
   /** A process uses the pipes that are named after its index. */
   readonly #processes: LockstepProcess[] = []
   readonly #forkServers = new Map<string, LockstepProcess>()
   #clusters = 0
 
-  constructor(redisServer: string, library: string, folder: string) {
+  constructor(redisServer: string, library: string, folder: string, reaper: Reaper) {
+    this.#reaper = reaper
     this.redisServer = redisServer
     this.#library = library
     this.#folder = folder
@@ -153,8 +156,8 @@ export class Launcher {
 
   /** A fork server stops before `main()`, and copies itself for each server. That saves loading the program each time. */
   #forkServerFor(args: readonly string[]): LockstepProcess {
-    const start = (input: number, output: number): void =>
-      spawn(this.redisServer, args, {
+    const start = (input: number, output: number): void => {
+      const child = spawn(this.redisServer, args, {
         argv0: basename(this.redisServer),
         cwd: this.#folder,
         env: {
@@ -165,16 +168,16 @@ export class Launcher {
           TZ: 'UTC0',
         },
         stdio: ['ignore', 'ignore', 'inherit', input, output],
-      }).unref()
+      })
+      child.unref()
+      // Its group includes the servers, of which a stuck one would not notice that its pipe has closed.
+      if (child.pid) this.#reaper.watch(child.pid)
+    }
     const key = args.join(' ')
     const forkServer =
       this.#forkServers.get(key) ?? withPipes(join(this.#folder, `fork-${this.#forkServers.size}`), start)
     this.#forkServers.set(key, forkServer)
     return forkServer
-  }
-
-  close(): void {
-    for (const each of this.#forkServers.values()) each.kill()
   }
 
   /** Kills the servers of a run, and removes their files. */
