@@ -71,6 +71,8 @@ export class LossReporter implements WriteObserver, Orphan {
   #hasMissedMarker = false
   /** Each function stops the wait for one piece of evidence. */
   readonly #waits = new Set<() => void>()
+  /** How many of those waits are for a failover that may still replace the current master. */
+  #awaitedOutcomes = 0
   /** Defined while a report waits for the sentinels to confirm the current master. */
   #stopWatching: (() => void) | undefined
 
@@ -124,8 +126,9 @@ export class LossReporter implements WriteObserver, Orphan {
 
   stopping(): void {
     this.group?.release(this)
+    const isFinal = this.#isFinal && this.#awaitedOutcomes === 0
     this.#stopWaiting()
-    this.#settle()
+    this.#settle(isFinal)
   }
 
   moved({ previous, master, isContinued, isNewConnection, lacksLastSample }: Move): void {
@@ -191,7 +194,9 @@ export class LossReporter implements WriteObserver, Orphan {
     this.#await((done) => {
       const cancel = settings.clock.after(SILENCE_MS, done)
       const stopWatching = watch.onChange(() => isUndecided() || done())
+      this.#awaitedOutcomes++
       return () => {
+        this.#awaitedOutcomes--
         cancel()
         stopWatching()
       }
@@ -233,7 +238,7 @@ export class LossReporter implements WriteObserver, Orphan {
   /** A report cannot be withdrawn, and a switch that is rolled back brings back the writes that its master lacked. */
   readonly #settleIfFinal = (): void => {
     if (this.#waits.size > 0 || this.#unsettled.length === 0) return
-    if (this.#isFinal) this.#settle()
+    if (this.#isFinal) this.#settle(true)
     else this.#stopWatching ??= this.#parts.watch.onChange(this.#settleIfFinal)
   }
 
@@ -245,19 +250,20 @@ export class LossReporter implements WriteObserver, Orphan {
     )
   }
 
-  #settle(): void {
+  /** A client that is closed in the middle of a switch cannot know which master will remain, so its report is not final. */
+  #settle(isFinal: boolean): void {
     this.#stopWatching?.()
     this.#stopWatching = undefined
     const current = this.#tracker.record
     if (!current) return
-    const kept = this.#unsettled.splice(0).flatMap((previous) => this.#compare(previous, current))
+    const kept = this.#unsettled.splice(0).flatMap((previous) => this.#compare(previous, current, isFinal))
     current.spans = [...kept, ...current.spans]
     // Later samples show that this master and its replicas have stored the surviving writes too.
     if (kept.length > 0 && current === this.#tracker.active) current.sampler.request(current)
   }
 
   /** Reports the writes of `previous` that `next` may lack, and returns the others. */
-  #compare(previous: WriteRecord, next: WriteRecord): Span[] {
+  #compare(previous: WriteRecord, next: WriteRecord, isFinal: boolean): Span[] {
     const { watch, settings } = this.#parts
     const { master, address } = next
     const masterSince = watch.facts.masterSince({ address, epoch: watch.topology.epoch })
@@ -266,8 +272,6 @@ export class LossReporter implements WriteObserver, Orphan {
     const { atLeast, unreplicated, atMost, kept, doubtful } = boundsOf(previous.spans, evidence)
     const [first, last] = [doubtful[0], doubtful.at(-1)]
     if (first && last) {
-      // A client that is closed in the middle of a switch cannot know which master will remain.
-      const isFinal = this.#isFinal
       const finalFateOf = (span: Span): Fate => (isFinal ? fateOf(span, evidence) : 'unknown')
       const isByMarker = doubtful.every((span) => finalFateOf(span) === 'missing')
       this.#report({

@@ -33,7 +33,6 @@ export class ReplicationMonitor {
   readonly surveys: Surveys
   readonly #parts: MonitorParts
   readonly #selfReports: SelfReports
-  #restart: { readonly master: Sighting | undefined; readonly until: number } = { master: undefined, until: -Infinity }
 
   constructor(parts: MonitorParts) {
     this.#parts = parts
@@ -82,10 +81,6 @@ export class ReplicationMonitor {
   #hasJustRestarted(): boolean {
     const { state, clock } = this.#parts
     const master = state.facts.sightings.restartedMaster
-    if (master === undefined) return false
-    const isCurrent = sameAddress(master.address, state.master)
-    if (master !== this.#restart.master)
-      this.#restart = { master, until: isCurrent ? clock.now() + RESTART_MS : -Infinity }
-    return isCurrent && clock.now() < this.#restart.until
+    return master !== undefined && sameAddress(master.address, state.master) && clock.now() < master.at + RESTART_MS
   }
 }

@@ -57,7 +57,9 @@ export class Resync {
     if (resyncTimeoutMs === 0 || waitedMs < limitMs / 4) return waitedMs < limitMs
     const now = clock.now()
     if (!this.#isAsking && now - this.#askedAt >= POLL_MS) void this.#ask(client)
-    return waitedMs < limitMs || (this.isAwaited && now - this.#firstSeenAt < resyncTimeoutMs)
+    // After a reconnect, the last answer stands until the next one has come.
+    const isUnderWay = this.isAwaited || (this.#isAsking && this.#lastSeenAt === this.#askedAt)
+    return waitedMs < limitMs || (isUnderWay && now - this.#firstSeenAt < resyncTimeoutMs)
   }
 
   /** Whether writes have just been seen to wait for a resync. */

@@ -1,4 +1,5 @@
 import { type Address, sameAddress } from '../base/address.js'
+import type { Clock } from '../base/clock.js'
 import type { Persistence } from './persistence.js'
 import type { ReplicationInfo } from './replication.js'
 
@@ -26,9 +27,14 @@ const MOST_SIGHTINGS = 128
 
 /** The recent states of a master's data nodes. They show how the replication histories descend from each other. */
 export class Sightings {
-  /** The latest node that was seen as a master both before and after a restart. */
-  restartedMaster: Sighting | undefined
+  /** The latest node that was seen as a master both before and after a restart, and when it was seen again. */
+  restartedMaster: { readonly address: Address; readonly at: number } | undefined
   readonly #byState = new Map<string, Sighting>()
+  readonly #clock: Clock
+
+  constructor(clock: Clock) {
+    this.#clock = clock
+  }
 
   /** The oldest is first. */
   get all(): readonly Sighting[] {
@@ -43,7 +49,7 @@ export class Sightings {
     const sighting = { address, runId, replication, persistence }
     const previous = this.all.findLast((each) => sameAddress(each.address, address))
     if (previous?.replication.role === 'master' && replication.role === 'master' && previous.runId !== runId)
-      this.restartedMaster = sighting
+      this.restartedMaster = { address, at: this.#clock.now() }
     this.#byState.set(state, sighting)
     const [oldest = state] = this.#byState.keys()
     if (this.#byState.size > MOST_SIGHTINGS) this.#byState.delete(oldest)

@@ -1,4 +1,5 @@
 import { type Address, formatAddress, sameAddress } from '../base/address.js'
+import type { Clock } from '../base/clock.js'
 import { type CommandTable, commandTables } from '../commands/command-table.js'
 import type { Failover } from '../options/types.js'
 import { type Claim, type MasterAnswer, sameClaim } from '../sentinels/answer.js'
@@ -22,7 +23,7 @@ export class MasterFacts {
   isProvisional = false
   readonly scripts: LoadedScripts = new LoadedScripts()
   readonly scans: OpenScans = new OpenScans()
-  readonly sightings: Sightings = new Sightings()
+  readonly sightings: Sightings
   readonly permissions: Permissions = new Permissions()
   readonly #isolation: Failover['isolation']
   readonly #quarantine = new Quarantine()
@@ -34,7 +35,8 @@ export class MasterFacts {
   #tenure: { readonly claim: Claim; readonly since: number } | undefined
   #history: { readonly address: Address; readonly id: string | undefined } | undefined
 
-  constructor({ isolation }: Pick<Failover, 'isolation'>) {
+  constructor({ isolation }: Pick<Failover, 'isolation'>, clock: Clock) {
+    this.sightings = new Sightings(clock)
     this.#isolation = isolation
   }
 

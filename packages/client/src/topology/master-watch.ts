@@ -117,7 +117,7 @@ export class MasterWatch {
     this.name = name
     this.#timing = timing
     this.#policy = policy
-    this.facts = new MasterFacts(policy)
+    this.facts = new MasterFacts(policy, world.clock)
     this.#world = world
     this.#sentinels = sentinels
     this.#state = initialState(world.clock.now(), timing.askBudgetMs)

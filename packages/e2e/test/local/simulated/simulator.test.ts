@@ -1,29 +1,6 @@
-import { spawnSync } from 'node:child_process'
 import { describe, expect, it } from 'vitest'
 import { findSimulatedServer } from '../../../src/clusters/simulated/simulator.js'
-
-const DIST = new URL('../../../dist/clusters/simulated/', import.meta.url)
-
-/** Runs the body of a main program, in a process of its own because the simulation replaces globals. */
-const run = (body: string, env = {}) => {
-  const source = `
-    import { connect } from 'node:net'
-    import { once } from 'node:events'
-    import { setTimeout as sleep } from 'node:timers/promises'
-    import { SimulatedProcess } from '${DIST}node/process.js'
-    import { Simulator } from '${DIST}simulator.js'
-    import { startSimulated } from '${DIST}start.js'
-    const result = Simulator.open().then((simulator) => simulator.run({ seed: 1 }, async (harness) => { ${body} }))
-    console.log(JSON.stringify(await result.catch((error) => ({ error: error.message }))))`
-  const args = ['--input-type=module', '-e', source]
-  const { stdout, stderr } = spawnSync(process.execPath, args, {
-    env: { ...process.env, ...env },
-    encoding: 'utf8',
-    timeout: 240_000,
-  })
-  expect(stderr).toBe('')
-  return JSON.parse(stdout)
-}
+import { run } from './run.js'
 
 it('says what it needs on another system', () => {
   expect(() => findSimulatedServer('darwin', process.env)).toThrow('The simulation needs Linux and a C compiler (cc).')

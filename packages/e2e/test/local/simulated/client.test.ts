@@ -1,0 +1,57 @@
+// These faults need minutes of waiting or an exact order, so they run on the virtual clock.
+import { expect, it, vi } from 'vitest'
+import { run } from './run.js'
+
+vi.setConfig({ testTimeout: 300_000 })
+
+const withClient = (servers: object, client: object, body: string) =>
+  run(`
+    const cluster = await startSimulated(harness, ${JSON.stringify(servers)})
+    const { master, replicas, sentinels, masterName: name } = cluster
+    const place = await cluster.place('app')
+    const options = { name, sentinels: sentinels.map(({ host, port }) => ({ host, port })), ...${JSON.stringify(client)} }
+    const redis = place.run(() => new (clientLibrary().Redis)(options).on('error', () => {}))
+    await redis.incr('n')
+    await sleep(2000)
+    ${body}`)
+
+it('a durable write keeps waiting for a long resync through a reconnect', () => {
+  const body = `
+    await cluster.command(master, 'CONFIG', 'SET', 'repl-diskless-sync', 'yes', 'repl-diskless-sync-delay', 100)
+    for (const replica of replicas) {
+      await cluster.command(replica, 'REPLICAOF', 'NO', 'ONE')
+      await cluster.command(replica, 'REPLICAOF', master.host, master.port)
+    }
+    const reply = redis.incr('n')
+    await sleep(35_000)
+    const heal = await cluster.isolate(place, { from: master, how: 'reset' })
+    await sleep(3000)
+    heal()
+    await sleep(6000)
+    await cluster.command(master, 'CONFIG', 'SET', 'repl-diskless-sync', 'no')
+    return reply`
+  expect(withClient({}, { durable: true }, body)).toBe(2)
+})
+
+it("one replica confirms a process's first durable write long after a restart of the master", () => {
+  const body = `
+    await cluster.kill(master)
+    await cluster.start(master)
+    await sleep(60_000)
+    await cluster.pause(replicas[1])
+    return redis.durable({ replicas: 1, timeoutMs: 1000 }).incr('n')`
+  expect(withClient({ downAfterMs: 5000, config: { appendonly: 'yes' } }, {}, body)).toBe(2)
+})
+
+it('a client that is closed while most sentinels name its previous master reports no certain loss', () => {
+  const body = `
+    const [leader, ...others] = sentinels
+    await cluster.isolate([leader, ...replicas], { from: [master, ...others] })
+    for (let count = 0; count < 10; count++) await Promise.all([redis.incr('n'), sleep(100)])
+    await cluster.command(leader, 'SENTINEL', 'FAILOVER', name)
+    await sleep(2500)
+    const [[report]] = await Promise.all([once(redis, 'writes-lost'), redis.quit()])
+    return report`
+  const report = withClient({ downAfterMs: 20_000 }, { failover: { isolation: 'serve' } }, body)
+  expect(report).toMatchObject({ atLeast: 0, reason: 'unconfirmed-master' })
+})
