@@ -273,6 +273,8 @@ export const inject = async (kind: FaultKind, context: RoundContext): Promise<Ca
     what: 'the first replies',
     signal,
   }).catch(() => {})
+  // A message can still be on its way when its PUBLISH has replied, and those from before the fault have to arrive.
+  await turns(2)
   await FAULTS[kind].inject(context, caught)
   progress.reach('released')
   await waitUntilInSync({ cluster, over: signal })
