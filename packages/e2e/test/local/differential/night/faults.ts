@@ -161,7 +161,8 @@ export const FAULTS: readonly Fault[] = [
     through: 'switchover',
     mode: 'durable',
     isSimulated: true,
-    found: /^ {2}client .*(MASTERDOWN|refusing writes)/m,
+    // The kept refusal usually makes the client leave the new master too.
+    found: /^ {2}(client .*(MASTERDOWN|refusing writes)|at +close events)/m,
     changes: [{ file: 'once/doubt.js', replace: "kind === 'read' && reply instanceof Error", by: 'false' }],
   },
   {
