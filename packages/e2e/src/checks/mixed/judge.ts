@@ -12,7 +12,7 @@ import { inexact, lossReportsIn, overstated, unreported } from './loss-rules/rep
 import { isDueToSlowTurns } from './loss-rules/slow-turns.js'
 import { lossWindows } from './loss-rules/windows.js'
 import { droppedWithoutFault, isWithin, outsideWindows, unmetPreconditions } from './loss-rules/within-windows.js'
-import { messages, missedMessages } from './messages.js'
+import { lateCopiesIn, messages, missedMessages } from './messages.js'
 import { clusterFaultsIn, writesPerSecondIn } from './precision.js'
 import { healthy, unhealed } from './recovery.js'
 import { leftPaused, secondMaster } from './server-scripts.js'
@@ -79,6 +79,7 @@ export const judge = (recording: Recording): ScheduleVerdict => {
     unmet: [
       ...unmetPreconditions(recording, windows),
       ...(durable?.unmet ?? []),
+      ...(lateCopiesIn(recording).length > 0 ? ['a message was retried during a partition'] : []),
       ...(wasSlow ? ["slow turns of the client's event loop"] : []),
     ],
     windows: [...new Set(used.map(({ cause }) => cause))],

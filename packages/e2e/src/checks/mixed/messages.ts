@@ -1,5 +1,6 @@
 import { isAcknowledged, type Recording, type Rule } from '../../recording/read.js'
 import { overlaps } from './loss-rules/missing.js'
+import { isDuring, outagesIn } from './loss-rules/outages.js'
 
 /** The messages that the subscriber received, in order. */
 export const heardIn = ({ reports }: Recording): readonly number[] =>
@@ -18,12 +19,31 @@ const metAnotherMaster = ({ calls, reports, evidence, run }: Recording, message:
 }
 
 /**
+ * The indexes in {@link heardIn} of second copies that came behind later messages, because a partition held the first attempt
+ * while the client retried it on the next master. The guarantee of order excludes a retried message.
+ */
+export const lateCopiesIn = (recording: Recording): readonly number[] => {
+  if (recording.run.client.resend !== 'safe') return []
+  const heard = heardIn(recording)
+  const cuts = outagesIn(recording).filter(({ type, on }) => type === 'cut' && on.includes('client'))
+  const wasHeld = (message: number): boolean =>
+    recording.calls
+      .filter(isAcknowledged)
+      .some(({ id, issuedAt, settled }) => id === message && cuts.some((cut) => isDuring(cut, issuedAt, settled.at)))
+  return heard.flatMap((value, index) => {
+    const isLateCopy = value < (heard[index - 1] ?? 0) && heard.indexOf(value, heard.indexOf(value) + 1) === index
+    return isLateCopy && wasHeld(value) && metAnotherMaster(recording, value) ? [index] : []
+  })
+}
+
+/**
  * A subscriber hears messages in the order in which they were published one after the other, and each of them once: twice only
  * where a connection was lost with the answer to PUBLISH, which is sent again unless `resend` is `'none'`.
  */
 export const messages: Rule = (recording) => {
   const { run } = recording
-  const heard = heardIn(recording)
+  const late = lateCopiesIn(recording)
+  const heard = heardIn(recording).filter((_, index) => !late.includes(index))
   const mayResend = (message: number): boolean =>
     run.client.resend === 'once' ? metAnotherMaster(recording, message) : run.client.resend === 'safe'
   return heard.flatMap((value, index) => {

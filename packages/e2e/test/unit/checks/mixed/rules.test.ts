@@ -62,6 +62,18 @@ test('A message that was heard twice, or late', () => {
   expect(hear('1', '3', '4')).toEqual([])
 })
 
+test('Only one copy of a message that was retried during a partition may be late', () => {
+  const cut = { kind: 'played', fault: 'cut', type: 'cut', on: ['redis-0', 'client'], at: 50, until: 900 } as const
+  const switched = { kind: 'topology', event: 'switched', at: 300 }
+  const hear = (values: string, more = {}, changes = [switched]) => {
+    const reports = [...changes, ...[...values].map((value) => ({ kind: 'message', at: 1, channel: 'news', value }))]
+    const calls = [call(1, 'publish', 100, acknowledged(800, NEW, 1))]
+    return messages(schedule({ calls, reports, evidence: [cut], ...more })).length
+  }
+  expect(['1213', '213', '12131', '1312'].map((values) => hear(values))).toEqual([0, 1, 1, 1])
+  expect([hear('121', { evidence: [] }), hear('121', { resend: 'once' }), hear('121', {}, [])]).toEqual([1, 1, 1])
+})
+
 test('A missing message must lie in a reported gap', () => {
   const calls = [100, 200, 300].map((at, index) => call(index + 1, 'publish', at, acknowledged(at + 2, OLD, 0)))
   const missedWith = (...periods: [number, number][]) =>
