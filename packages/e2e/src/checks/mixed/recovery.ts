@@ -101,7 +101,12 @@ const tied = (evidence: readonly EvidenceLine[]): readonly string[] => {
     )?.payload
   const promotions = changesIn(evidence, parsePromotion).map((one) => ({ ...one, epoch: epochOf(one) }))
   const last = promotions.filter(({ epoch }) => epoch !== undefined && epoch === promotions.at(-1)?.epoch)
-  return new Set(last.map(({ to }) => to)).size > 1 ? last.map(({ sentinel }) => sentinel) : []
+  const rivals = new Set(last.map(({ to }) => to))
+  if (rivals.size < 2) return []
+  const masters = [...new Map(changesIn(evidence, parseSwitch).map(({ sentinel, to }) => [sentinel, to]))]
+  const isMinority = (master: string): boolean => 2 * masters.filter(([, to]) => to === master).length < masters.length
+  const followers = masters.filter(([, to]) => rivals.has(to) && isMinority(to))
+  return [...last.map(({ sentinel }) => sentinel), ...followers.map(([sentinel]) => sentinel)]
 }
 
 const WITHIN_MS = 60_000

@@ -222,6 +222,9 @@ describe('A sentinel whose failover was reversed before it had ended', () => {
     const second = promotes(150, 'sentinel-1', '10.0.0.3:6379', OLD)
     expect(judged([begins('sentinel-0', '1'), begins('sentinel-1', '1'), there, second, ends]).failures).toEqual([])
     expect(judged([begins('sentinel-0', '1'), begins('sentinel-1', '2'), there, second, ends]).failures).toHaveLength(1)
+    const others = [1, 2, 3, 4].map((n) => switches(300, `sentinel-${n}`, OLD, n === 2 ? NEW : '10.0.0.3:6379'))
+    const tie = [begins('sentinel-0', '1'), begins('sentinel-1', '1'), there, second, ends, ...others]
+    expect([2, 3].map((n) => judged(tie, [`sentinel-${n}: names another master`]).failures.length)).toEqual([0, 1])
   })
 
   test('explains nothing that another sentinel says', () => {
