@@ -6,6 +6,7 @@ import { order, ownWrites, repeated, whole, wrongClaims } from './consistency.js
 import { diagnose } from './diagnosis/diagnose.js'
 import { judgeDurable } from './durable/durable.js'
 import { falseSuccesses } from './loss-rules/false-success.js'
+import { isLatePop } from './loss-rules/late-pops.js'
 import { isolationsIn, lostMsIn } from './loss-rules/lease.js'
 import { droppedElements, missingWrites } from './loss-rules/missing.js'
 import { inexact, lossReportsIn, overstated, unreported } from './loss-rules/reported.js'
@@ -39,8 +40,9 @@ export const judge = (recording: Recording): ScheduleVerdict => {
   const dropped = droppedWithoutFault(recording, droppedElements(recording), windows)
   const durability = durabilityOf(client)
   const durable = durability && judgeDurable(recording, durability, missing)
-  const outside = cluster ? outsideWindows(recording, missing, windows) : []
-  const wasSlow = outside.length > 0 && isDueToSlowTurns(recording, missing)
+  const timely = missing.filter((call) => !isLatePop(recording, call))
+  const outside = cluster ? outsideWindows(recording, timely, windows) : []
+  const wasSlow = outside.length > 0 && isDueToSlowTurns(recording, timely)
   const violations: Violations = {
     ...durable?.rules,
     losses: cluster ? [...(wasSlow ? [] : outside), ...dropped] : [],
@@ -80,6 +82,7 @@ export const judge = (recording: Recording): ScheduleVerdict => {
       ...unmetPreconditions(recording, windows),
       ...(durable?.unmet ?? []),
       ...(lateCopiesIn(recording).length > 0 ? ['a message was retried during a partition'] : []),
+      ...(timely.length < missing.length ? ['a stalled process had a pop behind a slow script'] : []),
       ...(wasSlow ? ["slow turns of the client's event loop"] : []),
     ],
     windows: [...new Set(used.map(({ cause }) => cause))],
