@@ -62,19 +62,28 @@ const includes = (one: NodeSample, { replid, offset }: NodeSample): boolean =>
   (one.replid === replid && one.offset >= offset) || (one.replid2 === replid && one.secondOffset > offset)
 
 /** The candidate lacked data that the master had before the selection, or it failed before its promotion. */
-const staleReplica = ({ recording, outages }: Facts, failover: Failover): readonly LossWindow[] => {
+const staleReplica = ({ recording, outages, failovers }: Facts, failover: Failover): readonly LossWindow[] => {
   const { master, candidate, selectedAt, promoted } = failover
   const isSwitchover = switchoversIn(recording).some(
     ({ to, from, until }) => to && nodeAt(recording, to) === candidate && from <= selectedAt && selectedAt <= until,
   )
   if (promoted === undefined || isSwitchover) return []
   const held = samplesOf(recording, candidate).filter(({ runId, at }) => runId === promoted.runId && at <= promoted.at)
-  const written = samplesOf(recording, master).filter(({ at }) => at <= selectedAt)
-  const synced = written.findLast((sample) => held.some((one) => includes(one, sample)))
+  const writtenOn = (node: string): readonly NodeSample[] =>
+    samplesOf(recording, node).filter(({ at }) => at <= selectedAt)
+  const syncedWith = (node: string): NodeSample | undefined =>
+    writtenOn(node).findLast((sample) => held.some((one) => includes(one, sample)))
+  const synced = syncedWith(master)
   const hasFailed = outages.some((one) => separates(one, master, candidate) && isDuring(one, selectedAt, promoted.at))
-  if (synced === written.at(-1) && !hasFailed) return []
-  const from = synced?.askedAt ?? -Infinity
-  return [{ cause: 'stale replica promoted', node: master, from, until: selectedAt + TICK_MS }]
+  if (synced === writtenOn(master).at(-1) && !hasFailed) return []
+  // A candidate that has missed whole failovers lacks the writes of their masters too.
+  const missed = failovers.filter((one) => (synced?.at ?? -Infinity) < one.selectedAt && one.selectedAt < selectedAt)
+  return [...new Set([master, ...missed.map((one) => one.master)])].map((node) => ({
+    cause: 'stale replica promoted',
+    node,
+    from: syncedWith(node)?.askedAt ?? -Infinity,
+    until: selectedAt + TICK_MS,
+  }))
 }
 
 /** The leader's advance notice could not reach the client in time, or the client's writes could not reach the master. */
