@@ -1,7 +1,7 @@
 import { blocks, shorten } from '../commands/blocking.js'
 import { effectOf, hasData } from '../commands/effects.js'
 import { namedKeys } from '../commands/keys.js'
-import { isNoScript, mayHideRefusal, needsWrites } from '../commands/scripts.js'
+import { isNoScript, mayHideRefusal, needsWrites, startsUnchecked } from '../commands/scripts.js'
 import { specOf } from '../commands/spec.js'
 import { withOutcome } from '../delivery/errors.js'
 import { mayHaveTakenEffect, record } from '../delivery/history.js'
@@ -88,6 +88,8 @@ export class Sender {
   #lastRefused = 0
   /** Whether the user may use a holding list. No element enters one before the server has shown that it can be put back. */
   #mayHold: boolean | undefined
+  /** Becomes `false` if the user may not call EVAL_RO. */
+  #mayRunReadOnly = true
 
   /** `onRejected` is called for a transaction that will not be sent. */
   constructor(parts: ConnectionParts, onRejected: (transaction: Transaction) => void) {
@@ -328,9 +330,14 @@ export class Sender {
     const { connector, recorder } = this.#parts
     const { commands } = connector.watch.facts
     const script = recorder.scriptOf(command)
-    if (script && publishes(command, script) && namesWrite(script, commands)) return
-    if (!this.#mayHideRefusal(command) || commands.kindOf('evalsha_ro') !== 'read') this.sendAlone(entry)
-    else if (connector.permissions.allows('info')) this.#tryReadOnly(entry, script?.source)
+    const writes = script !== undefined && namesWrite(script, commands)
+    if (writes && publishes(command, script)) return
+    const mayCountErrors = connector.permissions.allows('info')
+    // An attempt that can write would be uncertain if its reply were lost.
+    const prefersReadOnly = writes && mayCountErrors && this.#mayRunReadOnly && startsUnchecked(command, script.source)
+    const isReadOnly = prefersReadOnly || this.#mayHideRefusal(command)
+    if (!isReadOnly || commands.kindOf('evalsha_ro') !== 'read') this.sendAlone(entry)
+    else if (mayCountErrors) this.#tryReadOnly(entry, script?.source)
   }
 
   /** The read-only variant of a script can have no effect, and the server counts the errors that the script catches. */
@@ -343,6 +350,10 @@ export class Sender {
     wire.add(STATS)
     wire.addCommand({ name: source === undefined ? 'evalsha_ro' : 'eval_ro', args: [source ?? sha, ...rest] })
     wire.request(STATS, 3, ([before, reply, after]) => {
+      if (isError(reply) && isDenied(reply) && !this.#mayHideRefusal(entry.command)) {
+        this.#mayRunReadOnly = false
+        entry.restriction = undefined
+      }
       const isRefused = isError(reply) && (needsWrites(reply) || obstacleOf(reply) !== 'broken')
       const hasCaughtNothing = errorsIn(after) - errorsIn(before) <= Number(isError(reply))
       if (isRefused || !hasCaughtNothing) backlog.rewind()

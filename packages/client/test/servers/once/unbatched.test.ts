@@ -120,3 +120,14 @@ describe('a write outside a batch whose reply is lost', () => {
     expect(await answer).toBe(UNKNOWN)
   })
 })
+
+it.for(['-keys', '-@scripting +eval +evalsha +script'])(
+  'a refusing master runs a script that skips its write, with %s',
+  async (rules) => {
+    const redis = await stage.clientWithout(rules.split(' '))
+    await stage.ask('CONFIG', 'SET', 'min-replicas-to-write', 9)
+    await result(redis.incr('n'))
+    const lua = "if redis.call('exists', KEYS[1]) == 1 then redis.call('del', KEYS[1]) end return 7"
+    expect(await result(redis.eval(lua, 1, 'missing'))).toBe(7)
+  },
+)
