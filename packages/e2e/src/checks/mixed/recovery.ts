@@ -46,11 +46,15 @@ const changesIn = (evidence: readonly EvidenceLine[], parse: typeof parseSwitch)
     })
 
 /** The sentinels that name another master than the rest for good, by Sentinel's own doing. */
-const leftBehind = (evidence: readonly EvidenceLine[]): readonly string[] => [
-  ...reversed(evidence),
-  ...forgetful(evidence),
-  ...tied(evidence),
-]
+const leftBehind = (evidence: readonly EvidenceLine[]): readonly string[] => {
+  const leaders = [...reversed(evidence), ...forgetful(evidence), ...tied(evidence)]
+  const masters = new Map(changesIn(evidence, parseSwitch).map(({ sentinel, to }) => [sentinel, to]))
+  // A sentinel that hears such a leader first takes over its master, under the epoch that all others have too.
+  return leaders.flatMap((leader) => {
+    const side = [...masters.keys()].filter((sentinel) => masters.get(sentinel) === masters.get(leader))
+    return 2 * side.length < masters.size ? [leader, ...side] : [leader]
+  })
+}
 
 /**
  * `SENTINEL RESET` on one that has recorded its promotion, and not ended the failover: it keeps the old master under the
@@ -101,12 +105,7 @@ const tied = (evidence: readonly EvidenceLine[]): readonly string[] => {
     )?.payload
   const promotions = changesIn(evidence, parsePromotion).map((one) => ({ ...one, epoch: epochOf(one) }))
   const last = promotions.filter(({ epoch }) => epoch !== undefined && epoch === promotions.at(-1)?.epoch)
-  const rivals = new Set(last.map(({ to }) => to))
-  if (rivals.size < 2) return []
-  const masters = [...new Map(changesIn(evidence, parseSwitch).map(({ sentinel, to }) => [sentinel, to]))]
-  const isMinority = (master: string): boolean => 2 * masters.filter(([, to]) => to === master).length < masters.length
-  const followers = masters.filter(([, to]) => rivals.has(to) && isMinority(to))
-  return [...last.map(({ sentinel }) => sentinel), ...followers.map(([sentinel]) => sentinel)]
+  return new Set(last.map(({ to }) => to)).size > 1 ? last.map(({ sentinel }) => sentinel) : []
 }
 
 const WITHIN_MS = 60_000
