@@ -131,17 +131,14 @@ describe('installed outside the checkout: from git, and from the tarballs with e
       expect(await sh(`node -p "${resolve}('@switchmaster/${name}')"`, cwd)).toContain(cwd)
   })
 
-  it.runIf(process.platform === 'linux')(
-    'the packed harness simulates a seed alike alone and behind another',
-    async () => {
-      const explore = 'node_modules/.bin/switchmaster-e2e explore --simulate --durable true --trace --jobs 1'
-      const runs = `${explore} --seeds 18 --report alone && ${explore} --seeds 15,18 --report second`
-      expect(await sh(`${runs} && diff -rq alone/seed-18-* second/seed-18-*`, join(base, 'npm'))).toContain(
-        '2 of 2 schedules passed',
-      )
-    },
-    240_000,
-  )
+  it('the packed harness simulates a seed alike alone and behind another', async ({ skip }) => {
+    skip(process.platform !== 'linux', 'The simulation needs Linux.')
+    const explore = 'node_modules/.bin/switchmaster-e2e explore --simulate --durable true --trace --jobs 1'
+    const runs = `${explore} --seeds 18 --report alone && ${explore} --seeds 15,18 --report second`
+    expect(await sh(`${runs} && diff -rq alone/seed-18-* second/seed-18-*`, join(base, 'npm'))).toContain(
+      '2 of 2 schedules passed',
+    )
+  }, 240_000)
 
   it('the packed harness runs its own copy of the server scripts', async () => {
     const start = 'startLocal({ hooks: true, replicas: 0, sentinels: 1 })'

@@ -9,7 +9,7 @@ const require = createRequire(import.meta.url)
 const isShared = (file: string): boolean =>
   isBuiltin(file) || !file.endsWith('.js') || /\/node_modules\/(?!@switchmaster\/|.*\/node_modules\/)/.test(file)
 
-/** A module's state is its variables and the objects that it constructs. Weak collections forget an earlier run by themselves. */
+/** A module's state is its variables and the objects that it constructs. Weak collections need no reset. */
 const STATE = /^(?:let (\w+)(?: = (.*))?|(?:const )?([\w.]+) = (new (?!Weak|RegExp|(?:Set|Map)\([^)]).*));$/gm
 
 /** Makes a compiled module return a function that initializes its state again. */

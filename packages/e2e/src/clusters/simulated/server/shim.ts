@@ -495,7 +495,7 @@ int getrusage(__rusage_who_t who, struct rusage *usage) {
   return 0;
 }
 
-// A server refreshes the allocator's statistics ten times a second, which is most of what it costs when idle.
+// A server refreshes the allocator's statistics ten times a second, and no check reads them.
 int mallctl(const char *name, void *old, size_t *old_length, void *new, size_t new_length) {
   static __typeof__(&mallctl) real;
   if (!real) real = REAL(mallctl);
