@@ -166,6 +166,8 @@ static void redirect(int target, int fd) {
 static void serve_forks(void) {
   static const int modes[] = {O_RDONLY, O_WRONLY, O_WRONLY | O_APPEND | O_CREAT};
   signal(SIGCHLD, SIG_IGN);
+  // Every child has to inherit the same heap, so the loop must not allocate.
+  reserve(&output, sizeof(Header));
   while (1) {
     Header header;
     char paths[4 * PATH_MAX], *path = paths;
