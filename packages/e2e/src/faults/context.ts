@@ -19,6 +19,8 @@ export interface FaultRecord {
   readonly on: readonly string[]
   /** What became of the link between these two: cut, or slower by so many milliseconds. */
   readonly link?: 'cut' | number
+  /** The duration of a slow script, which goes on after `until`. */
+  readonly scriptMs?: number
   /** The address of the node that a `switchover()` has made master. */
   readonly promoted?: string
   readonly detail?: string

@@ -77,7 +77,7 @@ const act = async (context: ClientFaultContext, fault: Fault): Promise<FaultEffe
     case 'slow-script':
     case 'batch':
       context.client.send({ type: 'load', load: fault })
-      return { on: ['client'] }
+      return { on: ['client'], ...(fault.kind === 'slow-script' && { scriptMs: fault.forMs }) }
     case 'settle':
       return waitUntilInSync(context)
     case 'forget-master':

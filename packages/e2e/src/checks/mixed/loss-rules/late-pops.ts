@@ -13,7 +13,9 @@ export const isLatePop = (recording: Recording, { traffic, issuedAt, settled }: 
     ({ selectedAt }) =>
       issuedAt <= selectedAt &&
       selectedAt <= settled.at &&
-      evidence.some((line) => line.kind === 'played' && line.type === 'slow-script' && line.at <= selectedAt) &&
+      evidence.some(
+        (line) => line.kind === 'played' && line.at <= selectedAt && selectedAt < line.at + (line.scriptMs ?? 0),
+      ) &&
       reports.some((line) => line.kind === 'stall' && line.from <= selectedAt && settled.at <= line.at + TICK_MS),
   )
 }
