@@ -88,8 +88,6 @@ export class Sender {
   #lastRefused = 0
   /** Whether the user may use a holding list. No element enters one before the server has shown that it can be put back. */
   #mayHold: boolean | undefined
-  /** Becomes `false` if the user may not call EVAL_RO. */
-  #mayRunReadOnly = true
 
   /** `onRejected` is called for a transaction that will not be sent. */
   constructor(parts: ConnectionParts, onRejected: (transaction: Transaction) => void) {
@@ -334,7 +332,8 @@ export class Sender {
     if (writes && publishes(command, script)) return
     const mayCountErrors = connector.permissions.allows('info')
     // An attempt that can write would be uncertain if its reply were lost.
-    const prefersReadOnly = writes && mayCountErrors && this.#mayRunReadOnly && startsUnchecked(command, script.source)
+    const prefersReadOnly =
+      writes && mayCountErrors && connector.permissions.allows('eval_ro') && startsUnchecked(command, script.source)
     const isReadOnly = prefersReadOnly || this.#mayHideRefusal(command)
     if (!isReadOnly || commands.kindOf('evalsha_ro') !== 'read') this.sendAlone(entry)
     else if (mayCountErrors) this.#tryReadOnly(entry, script?.source)
@@ -351,7 +350,7 @@ export class Sender {
     wire.addCommand({ name: source === undefined ? 'evalsha_ro' : 'eval_ro', args: [source ?? sha, ...rest] })
     wire.request(STATS, 3, ([before, reply, after]) => {
       if (isError(reply) && isDenied(reply) && !this.#mayHideRefusal(entry.command)) {
-        this.#mayRunReadOnly = false
+        this.#parts.connector.permissions.note('eval_ro', reply)
         entry.restriction = undefined
       }
       const isRefused = isError(reply) && (needsWrites(reply) || obstacleOf(reply) !== 'broken')

@@ -14,6 +14,7 @@ export type OptionalCommand =
   | 'client|tracking'
   | 'ping'
   | 'eval'
+  | 'eval_ro'
   | 'command'
   | 'script|load'
   | 'llen'
