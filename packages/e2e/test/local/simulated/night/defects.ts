@@ -34,6 +34,7 @@ export const SIMULATED_DEFECTS: readonly SimulatedDefect[] = [
     found: /durable write lost: eval/,
     changes: [
       { file: 'once/sender.js', replace: 'mayHideRefusal(command) {', by: 'mayHideRefusal(command) { return false;' },
+      { file: 'once/sender.js', replace: 'isReadOnly = prefersReadOnly ||', by: 'isReadOnly =' },
     ],
   },
 ]
