@@ -30,6 +30,7 @@ yield-seconds: "45"
 {{- define "switchmaster.data.redis-core-scripts" }}
 core-data.sh: {{ .Files.Get "files/base/scripts/core-data.sh" | toJson }}
 core-discovery.sh: {{ .Files.Get "files/base/scripts/core-discovery.sh" | toJson }}
+core-clients.sh: {{ .Files.Get "files/base/scripts/core-clients.sh" | toJson }}
 core-failover.sh: {{ .Files.Get "files/base/scripts/core-failover.sh" | toJson }}
 core-persistence.sh: {{ .Files.Get "files/base/scripts/core-persistence.sh" | toJson }}
 core-startup.sh: {{ .Files.Get "files/base/scripts/core-startup.sh" | toJson }}

@@ -31,6 +31,7 @@ configMapGenerator:
     files:
       - scripts/core-data.sh
       - scripts/core-discovery.sh
+      - scripts/core-clients.sh
       - scripts/core-failover.sh
       - scripts/core-persistence.sh
       - scripts/core-startup.sh
