@@ -1,9 +1,15 @@
 # shellcheck shell=sh
-# The steps that move writes from one master to the next. The failover hook and the switchover share them.
-# ASK... is a command that sends its arguments to one server, such as `ask_node 10.0.0.1:6379`. The steps avoid piping commands into
-# it, because redis-cli 7.0 would first download the documentation of every command.
+# The steps that move a master, for the failover hook and the switchover. "Moving a master" in docs/server-scripts.md gives their order
+# and its reasons. Any run may be late, repeated or killed, so each step acts on what the servers report.
+#
+# The caller sets old_master and new_master to addresses, and defines ask_old_master. ASK... is a command that sends its arguments to
+# one server. The steps avoid piping commands to a data node, because redis-cli 7.0 would first download their documentation.
+# shellcheck disable=SC2154 # the caller's variables
 
 . "$SCRIPTS/core-clients.sh"
+
+# The hook can shorten these.
+pause_ms=2500 survey_seconds=1
 
 # pause_writes MILLISECONDS ASK...: prints the reply. A pause expires by itself, and never shortens an earlier one.
 pause_writes() {
@@ -12,13 +18,184 @@ pause_writes() {
   "$@" CLIENT PAUSE "$milliseconds" WRITE
 }
 
-# repoint MASTER-ADDRESS ASK...: makes the server a replica, also after its next restart. Succeeds if it confirms that.
-repoint() {
-  local master="$1"
-  shift
-  expect_ok "make a node a replica of $master" "$@" "${REPLICAOF_COMMAND:-REPLICAOF}" "${master%:*}" "${master##*:}" || return 1
-  expect_ok "save that a node is a replica of $master" ask_twice "$@" CONFIG REWRITE || :
+# ask_member ADDRESS COMMAND...: a node that is stopping reaches its own server by another address.
+ask_member() { if [ "$1" = "$old_master" ]; then shift && ask_old_master "$@"; else ask_node "$@"; fi; }
+
+# complete_move: takes the steps from "verify" on, after read_view. Fails, and sets move_obstacle, if it may not repoint yet.
+# Otherwise it sets move_old_state. That, ALSO_REPOINT and ALSO_SAVE are states of compare_with_promoted.
+complete_move() {
+  local deadline repointed states="paused linked unlinked ${ALSO_REPOINT:-}"
+  verify_promotion && read_clock && deadline=$((REPLY + 1500)) && announce_promotion || return 1
+  # A leader that is still at work limits the number of simultaneous full resyncs.
+  [ -n "$move_has_leader" ] || states="$states ahead"
+  move_obstacle='the steps are running late'
+  is_before "$deadline" || return 1
+  repointed=$(for_nodes "$states" repoint)
+  [ -z "$repointed" ] || log "repointed ${repointed}to $new_master"
+  move_old_state=$NEWLINE$move_nodes && move_old_state=${move_old_state#*"$NEWLINE$old_master "} && move_old_state=${move_old_state%%"$NEWLINE"*}
+  case " $repointed" in *" $old_master "*) move_old_state=follows ;; esac
+  case $move_old_state in
+    follows) drain_clients ask_old_master ;;
+    paused | diverged | master)
+      log "WARNING: $old_master may have data that $new_master lacks, which Sentinel will discard"
+      sleep 0.3
+      disconnect_clients ask_old_master && log "disconnected the clients of $old_master"
+      ;;
+    # Saving blocks a replica, and clients are waiting for its resync.
+    *) sleep 0.3 ;;
+  esac
+  for_nodes "$states ${ALSO_SAVE:-}" save_role
 }
+
+# for_nodes "STATE..." FUNCTION: calls it at once with the address of each node that verify_promotion found in one of these states.
+for_nodes() {
+  echo "$move_nodes" | {
+    while read -r address state; do case " $1 " in *" ${state:-none} "*) "$2" "$address" & ;; esac; done
+    wait
+  }
+}
+
+# repoint ADDRESS: prints the address if the node confirms it.
+repoint() {
+  expect_ok "repoint $1" ask_twice ask_member "$1" "${REPLICAOF_COMMAND:-REPLICAOF}" "${new_master%:*}" "${new_master##*:}" >&2 &&
+    printf '%s ' "$1"
+}
+
+save_role() { ASK_TIMEOUT=5 expect_ok "save the role of $1" ask_twice ask_member "$1" CONFIG REWRITE; }
+
+# --- The sentinels ---
+
+# This awk prelude reads a sentinel's replies into `line` and `value`, and an error into `refusal`.
+# shellcheck disable=SC2016 # awk's variables
+READ_SENTINEL='/^(ERR|NOPERM|NOAUTH) / { refusal = $0 } { field = line[NR - 1]; value[field] = line[NR] = $0 }'
+
+# vote_query: prints the command that returns a sentinel's latest vote as DOWN, LEADER and EPOCH. Epoch 0 casts no new vote.
+vote_query() { echo "SENTINEL IS-MASTER-DOWN-BY-ADDR ${old_master%:*} ${old_master##*:} 0 none"; }
+
+# read_view SENTINEL: fails if it does not reply, and otherwise sets:
+#   view_master, view_epoch, view_flags   Its master. The epoch is read first, so that it is never too new for the address.
+#   view_id, view_own_epoch               Its ID, and the epoch of the failover that it leads, or 0.
+#   view_nodes                            The data nodes that are worth asking. The address of a crashed master may drop packets.
+#   view_connected                        The replicas that it would repoint, with "hidden" for those that it does not list.
+#   view_peers, view_majority             The other sentinels that are up, each as HOST,PORT,ID, and the size of a majority.
+#   view_script                           The setting by which it runs a script, if any. A client-reconfig-script comes first.
+read_view() {
+  local refusal
+  read_clock && view_read_at=$REPLY view_sentinel=$1
+  IFS='|' read -r view_master view_epoch view_flags view_id view_own_epoch view_nodes view_connected view_peers view_majority view_script refusal <<EOF
+$({ printf 'SENTINEL %s %s\n' MASTER "$MASTER_NAME" REPLICAS "$MASTER_NAME" SENTINELS "$MASTER_NAME" MYID ''
+  vote_query && echo "SENTINEL GET-MASTER-ADDR-BY-NAME $MASTER_NAME"; } | ask_sentinel "$1" | awk "$READ_SENTINEL"'
+    field ~ /^(notification|client-reconfig)-script$/ { script = field }
+    field == "flags" {
+      address = " " value["ip"] ":" value["port"]
+      if (/slave/) { listed++; if (!/s_down/) nodes = nodes address; if (!/disconnected/) connected = connected address }
+      else if (flags == "") { flags = $0; if (!/s_down|disconnected/) nodes = address }
+      else if (!/s_down|disconnected/) peers = peers " " value["ip"] "," value["port"] "," value["runid"]
+    }
+    END {
+      if (value["num-slaves"] > listed + 0) connected = connected " hidden"
+      id = line[NR - 5]; leads = flags ~ /failover_in_progress/ && id == line[NR - 3]; OFS = "|"
+      print line[NR - 1] ":" line[NR], value["config-epoch"], flags, id, (leads ? line[NR - 2] : 0), nodes, connected, peers,
+        int((value["num-other-sentinels"] + 1) / 2) + 1, script, refusal
+    }')
+EOF
+  [ -z "$refusal" ] || log_once "WARNING: $1 refused a command: $refusal" >&2
+  case $view_epoch/${view_master##*:} in /* | */ | *[!0-9/]*) return 1 ;; esac
+}
+
+# announce_promotion: gives every sentinel the leader's hello message. Succeeds once a majority has stored it and knows of no rival.
+# For a master that is announced already, most of those that reply are enough, because Sentinel itself needs no more.
+announce_promotion() {
+  local peer epoch="$view_epoch" needed=''
+  [ "$view_master" = "$new_master" ] || epoch=$view_own_epoch needed=$view_majority
+  move_obstacle="the sentinels do not agree on $new_master"
+  move_has_leader=$({
+    send_hello "$view_sentinel" "$epoch" &
+    for peer in $view_peers; do peer=${peer%,*} && { send_hello "${peer%,*}:${peer#*,}" "$epoch" & }; done
+  } | count_agreement "$needed")
+}
+
+# count_agreement [NEEDED]: reads the lines of send_hello, and prints something if a leader is still at work. With NEEDED, it does not
+# wait for the remaining sentinels.
+count_agreement() {
+  local standing refusal agreed=0 opposed=0
+  while read -r standing refusal; do
+    [ -z "$refusal" ] || log "WARNING: a sentinel refused a command: $refusal" >&2
+    case $standing in agrees | leads) agreed=$((agreed + 1)) ;; replaces) return 1 ;; *) opposed=$((opposed + 1)) ;; esac
+    [ "$standing" != leads ] || echo yes
+    [ "$agreed" != "$1" ] || return 0
+  done
+  [ -z "$1" ] && [ "$agreed" -gt "$opposed" ]
+}
+
+# send_hello SENTINEL EPOCH: prints whether it then agrees, still leads this failover, already replaces the new master, or differs.
+send_hello() {
+  local leader="$view_id"
+  {
+    vote_query
+    if find_sender "$1" || { read_view "$1" && find_sender "$1"; }; then
+      echo "PUBLISH __sentinel__:hello $REPLY,$2,$MASTER_NAME,${new_master%:*},${new_master##*:},$2"
+    fi
+    printf 'SENTINEL %s %s\n' MASTER "$MASTER_NAME" GET-MASTER-ADDR-BY-NAME "$MASTER_NAME"
+  } | ask_sentinel "$1" | awk -v new="$new_master" -v epoch="$2" -v leader="$leader" "$READ_SENTINEL"'
+    END {
+      voted = line[3] + 0
+      if (line[NR - 1] ":" line[NR] != new) standing = "differs"
+      else if (value["flags"] ~ /failover_in_progress/) standing = value["ip"] ":" value["port"] == new ? "replaces" : "leads"
+      else standing = voted > epoch + 0 || (voted == epoch + 0 && line[2] != leader) ? "differs" : "agrees"
+      if (NR) print standing, refusal
+    }' 2>/dev/null
+}
+
+# find_sender RECEIVER: sets REPLY to another sentinel, as that one announces itself. Any other sender would change the receiver's list.
+find_sender() {
+  for REPLY in $view_peers; do [ "${REPLY%,*}" = "${1%:*},${1##*:}" ] || return 0; done
+  return 1
+}
+
+# --- The data nodes ---
+
+# verify_promotion: sets move_nodes to the output of compare_with_promoted. Fails if the promotion may not be announced.
+verify_promotion() {
+  local facts
+  move_obstacle="the sentinel reports $view_master as master"
+  case $view_master in "$old_master" | "$new_master") ;; *) return 1 ;; esac
+  # Clients wait for whatever follows the promotion, so the survey runs beside it, and is repeated only if a node may have got further.
+  facts=$(survey & await_promotion && wait)
+  case $view_master/$facts in "$new_master"/* | *' paused master '*) ;; *' up' | *" up$NEWLINE"*) facts=$facts$NEWLINE$(survey) ;; esac
+  move_nodes=$(echo "$facts" | compare_with_promoted "$new_master")
+  move_obstacle="$new_master has not been promoted"
+  # An announced master that has died is replaced like any other, and the old one's clients must still leave.
+  case $view_master/$facts in *'chosen master'*) ;; *'chosen slave'* | "$old_master"/*) return 1 ;; esac
+  [ "$view_master" = "$old_master" ] || return 0
+  move_obstacle=$(echo "$move_nodes" | early_obstacle)
+  # By then Sentinel announces the promotion itself, or has given it up.
+  is_before $((view_read_at + (pause_ms < 1000 ? pause_ms : 1000))) || move_obstacle='the steps are running late'
+  [ -z "$move_obstacle" ]
+}
+
+# await_promotion: prints "chosen ROLE HISTORY-ID FORMER-HISTORY-ID END-OFFSET" for the chosen node, if it replies.
+await_promotion() {
+  # The promotion ends this poll, because it either shows in a reply or closes the connection.
+  [ "$view_master" = "$new_master" ] || { ask_node "$new_master" -r 200 -i 0.005 INFO replication & } | grep -q ^role:master
+  ask_twice ask_node "$new_master" INFO replication | awk "$READ_INFO"'
+    END { print "chosen", info["role"], info["master_replid"], info["master_replid2"], info["second_repl_offset"] }'
+}
+
+# survey: asks the other nodes at once, and prints describe_node of each. The offset of a master is final only under a pause.
+survey() (
+  ASK_TIMEOUT=$survey_seconds
+  for address in $view_nodes; do
+    [ "$address" != "$new_master" ] || continue
+    {
+      if [ "$address" = "$old_master" ] && { [ "$view_master" = "$old_master" ] || ask_old_master INFO replication | grep -q ^role:master; }; then
+        pause_writes "$pause_ms" ask_old_master || exit
+      fi
+      ask_member "$address" INFO replication
+    } | describe_node "$address" &
+  done
+  wait
+)
 
 # describe_node ADDRESS: reads its INFO replication, behind the reply to a pause if there was one. Prints
 # "node ADDRESS paused|unpaused ROLE HISTORY-ID OFFSET MASTER-ADDRESS LINK", which ends early if the node did not reply.
@@ -31,55 +208,49 @@ describe_node() {
     }'
 }
 
-# compare_with_promoted NEW-ADDRESS "HISTORY-ID END-OFFSET": reads such lines. The promoted node has the old master's history below
+# compare_with_promoted NEW-ADDRESS: reads the lines of survey and await_promotion. The promoted node has the former history below
 # END-OFFSET. Prints each address with one of these states:
 #   follows    it already replicates from the promoted node
-#   parked     the client's switchover has pointed it at port 0, and will repoint it
 #   paused     it is the old master, accepts no writes, and has nothing that the promoted node lacks
 #   linked     it is a replica that has nothing more either, and is still connected to the old master
 #   unlinked   the same, without a connection
-#   ahead      it has data that the promoted node lacks
-#   master     it is a master that may be accepting writes
+#   ahead      it is a replica with data that the promoted node lacks
+#   diverged   it is the old master, accepts no writes, and has such data
+#   master     it is any other master
 #   unrelated  it is a replica with another history, or none
 #   silent
 compare_with_promoted() {
-  awk -v new="$1" -v history="${2% *}" -v end="${2#* }" '
-    $1 == "node" {
-      address = $2; paused = $3 == "paused"; role = $4; related = $5 == history ""; offset = $6 + 0; master = $7; link = $8
-      if (role == "") state = "silent"
-      else if (master == new) state = "follows"
-      else if (master ~ /:0$/) state = "parked"
-      else if (related && offset >= end + 0) state = "ahead"
-      else if (role == "master") state = related && paused ? "paused" : "master"
-      else if (!related) state = "unrelated"
-      else state = link == "up" ? "linked" : "unlinked"
-      print address, state
-    }'
-}
-
-# early_obstacle OLD-ADDRESS: reads "ADDRESS STATE" lines (compare_with_promoted), without the nodes that Sentinel has marked down.
-# Prints why no node may be repointed before Sentinel has announced the promotion, if there is a reason. Until then a failover can
-# still be reversed, which would save whatever the promoted node lacks.
-early_obstacle() {
-  awk -v old="$1" '
-    { address = $1; state = $2 }
-    state == "ahead" { obstacle = address " has writes that the promoted node lacks" }
-    state == "master" { obstacle = address " may be accepting writes" }
-    state == "linked" { linked = 1 }
-    address == old { old_state = state }
+  awk -v new="$1" '
+    $1 == "chosen" { current = $3 ""; former = $4 ""; end = $5 + 0 }
+    $1 == "node" { latest[$2] = $0 }
     END {
-      if (old_state == "silent" && linked) obstacle = old " does not reply, but still has replicas"
-      if (old_state == "unrelated") obstacle = old " replicates from another master"
-      if (obstacle != "") print obstacle
+      for (address in latest) {
+        $0 = latest[address]; paused = $3 == "paused"; role = $4; history = $5; ahead = history == former && $6 >= end
+        if (role == "") state = "silent"
+        else if ($7 == new) state = "follows"
+        else if (role == "master") state = history != former || !paused ? "master" : ahead ? "diverged" : "paused"
+        else if (history != former && history != current) state = "unrelated"
+        else state = ahead ? "ahead" : $8 == "up" ? "linked" : "unlinked"
+        print address, state
+      }
     }'
 }
 
-# repoint_all NEW-ADDRESS: reads the same lines, and repoints the nodes that lose no data by it. The others are left to Sentinel.
-repoint_all() (
-  while read -r address state; do
-    [ "$state" != ahead ] || log "WARNING: $address has data that $1 lacks, which Sentinel will discard"
-    case $state in paused | linked | unlinked) ;; *) continue ;; esac
-    if repoint "$1" ask_node "$address"; then log "repointed $address to $1"; else log "WARNING: could not repoint $address"; fi &
-  done
-  wait
-)
+# early_obstacle: reads those states, and prints why the announcement has to be left to the leader, if there is a reason. A leader
+# that gets the hello drops its failover, so nothing may remain that only the leader would do.
+early_obstacle() {
+  awk -v old="$old_master" -v new="$new_master" -v connected="$view_connected" -v flags="$view_flags" -v script="$view_script" \
+    -v peers="$view_peers" -v majority="$view_majority" -v leads="$((view_own_epoch > view_epoch))" '
+    $2 == "ahead" || $2 == "diverged" { obstacle = $1 " has writes that the promoted node lacks" }
+    $2 == "master" { obstacle = $1 " may be accepting writes" }
+    $2 == "unrelated" { obstacle = $1 " needs a full resync" }
+    $2 == "linked" { linked = 1 }
+    $2 != "silent" { replied[$1] }
+    END {
+      for (n = split(connected, node); n > 0; n--) if (node[n] != new && !(node[n] in replied)) obstacle = "a replica is out of reach: " node[n]
+      if (!(old in replied) && linked && flags !~ /s_down/) obstacle = old " does not reply, but still has replicas"
+      if (peers == "" || split(peers, node) + 1 < majority + 0) obstacle = "too few other sentinels are up"
+      if (!leads) obstacle = "the sentinel does not lead the failover"
+      print (script == "" ? obstacle : "the sentinel has a " script)
+    }'
+}

@@ -1,8 +1,7 @@
 # shellcheck shell=sh
 # A switchover that loses no write, and the clean stop of a node. Needs core-discovery.sh.
 #
-# A plain SENTINEL FAILOVER tells the old master last, and the writes that it accepts until then are lost. A switchover pauses the
-# writes, waits until the replicas have them all, requests the failover, and demotes the old master before it lifts the pause.
+# Unlike the hook, a switchover requests the failover itself, and only once the replicas have every write of the paused master.
 
 . "$SCRIPTS/core-failover.sh"
 
@@ -31,7 +30,6 @@ writes_min_replicas=''  # The value of min-replicas-to-write before refuse_write
 # switch_over NAME [ADDRESS]: replaces this master. ADDRESS is the replica that the sentinels will choose, if that is known. Succeeds
 # if another node is master afterwards and has every acknowledged write.
 switch_over() {
-  local result
   switch_old=$1 switch_target=${2:-} switch_paused_at='' switch_pause_lapsed=''
   begin_step
   if ! retry_step 150 15 previous_failover_is_over; then
@@ -78,14 +76,7 @@ switch_over() {
     return 1
   fi
   hand_over
-  result=$?
-  # Clients with paused writes get a definite reply: READONLY, if the server is a replica by now.
-  [ "$result" = 2 ] || unpause ask_old_master
-  [ "$result" = 0 ] || return 1
-  # The sentinels must report the new master to clients before the old one stops.
-  retry_step 70 9 new_master_is_announced || log "the sentinels have not announced $switch_new yet"
-  await_departures
-  drain_clients ask_old_master
+  case $? in 1) unpause ask_old_master; return 1 ;; 2) return 1 ;; esac
   if [ -n "$switch_pause_lapsed" ]; then
     log "WARNING: $switch_new is master, but the write pause on $switch_old may have expired before its demotion: writes accepted in between are lost"
     return 1
@@ -127,10 +118,9 @@ hand_over() {
     log "no switchover: the sentinels promoted $switch_new, which lacks some writes. $switch_old is left paused for the sentinels to demote"
     return 2
   fi
-  # Clients are waiting, so the demotion does not wait for the sentinels' announcement.
   begin_step
-  if ! retry_step 30 5 demote_old_master; then
-    log "$switch_new is master, but $switch_old did not confirm its demotion. It is left paused for the sentinels to demote"
+  if ! retry_step 90 9 complete_switchover; then
+    log "$switch_new was promoted, but $move_obstacle. $switch_old is left paused for the sentinels to demote"
     return 2
   fi
 }
@@ -377,14 +367,28 @@ failover_is_abandoned() {
     END { exit !(value["flags"] != "" && value["flags"] !~ /failover_in_progress/ && value["ip"] ":" value["port"] == old) }'
 }
 
-# demote_old_master: makes it a replica of the new one. Succeeds if it confirms that, and otherwise extends the pause.
-demote_old_master() {
-  repoint "$switch_new" ask_old_master || { extend_pause; return 1; }
+# complete_switchover: succeeds once the old master is a replica, and its clients are released.
+complete_switchover() {
+  # The promoted node has every write, so only a replication ping can have put the old master ahead.
+  local name ALSO_REPOINT=diverged old_master="$switch_named" new_master="$switch_new"
+  pause_lasts 4 || extend_pause
   pause_lasts 0 || switch_pause_lapsed=yes
+  move_obstacle='no sentinel has announced it'
+  for name in "$switch_sentinel" $(sentinel_names); do ! read_view "$name" || break; done
+  case $view_master/$(($(date +%s) - switch_step_began > 3)) in
+    # The leader has failed. Any later failover has at least this epoch.
+    "$old_master/1") view_script='' view_own_epoch=$((view_own_epoch > view_epoch ? view_own_epoch : view_epoch + 1)) ;;
+    # Only the hook knows whether a user's script needs the leader's own announcement.
+    "$old_master/0") [ -z "$view_script" ] || return 1 ;;
+  esac
+  if complete_move; then
+    move_obstacle='the old master did not confirm its demotion'
+    [ "$move_old_state" = follows ]
+  else
+    # The hook may have demoted it before the next failover began.
+    is_replica ask_old_master && [ "$view_master" != "$old_master" ] && drain_clients ask_old_master
+  fi
 }
-
-# new_master_is_announced: succeeds if a majority of the sentinels reports it. The leader of the failover is the last to do so.
-new_master_is_announced() { [ "$(named_master)" = "$switch_new" ]; }
 
 # --- Refusing writes ---
 # A master that must accept no more writes is made to require more replicas than it has. A pause would also block the sentinels, which

@@ -33,7 +33,7 @@ no_promotion_is_pending() {
 
 switchover() {
   local old
-  # With the failover hook, a new master accepts writes about a second before the sentinels report it.
+  # A promoted node is master up to a second before the sentinels report it.
   begin_step
   retry_step 50 5 no_promotion_is_pending
   if [ $# -gt 0 ]; then

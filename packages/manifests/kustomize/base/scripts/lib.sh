@@ -220,7 +220,7 @@ ask_pod() {
 }
 
 ask_redis() { ask_pod "$@"; }
-ask_sentinel() { ask_pod "$@"; }
+ask_sentinel() { case $1 in *:*) ask_address sentinel "$@" ;; *) ask_pod "$@" ;; esac; }
 
 # --- Before a server runs ---
 
