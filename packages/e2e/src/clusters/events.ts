@@ -126,6 +126,7 @@ export const published =
 
 /**
  * Matches `+promoted-slave` and `+switch-master`. Both count, because the leading sentinel publishes the first
- * immediately but may publish its `+switch-master` seconds after the other sentinels.
+ * immediately but may publish its `+switch-master` seconds after the other sentinels. If the failover hook or a switchover
+ * announces the promotion, there is no `+promoted-slave`.
  */
 export const isPromotion: EventMatch = published('+promoted-slave', '+switch-master')

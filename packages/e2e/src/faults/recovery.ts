@@ -33,7 +33,7 @@ export const restoreServers = async (cluster: LocalCluster): Promise<void> => {
   )
 }
 
-/** A hook that is 10 s late and then stands by has finished by this time. */
+/** A hook that is 10 s late and then waits for Sentinel has finished by this time. */
 const HOOKS_WITHIN_MS = 30_000
 
 /** Gives late hooks the time to do harm, and pauses the time to expire. The judge decides about a pause that remains. */

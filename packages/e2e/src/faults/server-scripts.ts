@@ -44,7 +44,7 @@ export const wrapHook = async (
   const wrapper = [
     '#!/bin/sh',
     // Sentinel runs at most 16 scripts at once, so the events that the hook ignores must not wait.
-    `case $1 in +elected-leader | +selected-slave | +set) ;; *) exec ${run} ;; esac`,
+    `case $1 in +elected-leader | +selected-slave | +switch-master) ;; *) exec ${run} ;; esac`,
     ...(kind === 'repeat-hook' ? [`${run} &`] : []),
     `sleep ${afterMs / 1000}`,
     run,

@@ -4,11 +4,11 @@ import { monotonicNow } from '../base/clock.js'
 import { messageOf } from '../base/errors.js'
 import { sleepOrAbort } from '../base/wait.js'
 import { isClient } from '../clusters/connections.js'
-import { published } from '../clusters/events.js'
 import type { LocalNode } from '../clusters/local/server-process.js'
 import type { FaultContext, FaultEffect } from './context.js'
 import type { FaultOf, SentinelName } from './fault.js'
 import { findTarget, NO_TARGET } from './targets.js'
+import { reachesStep } from './triggers.js'
 
 type Kill = FaultOf<'kill'>
 type Freeze = FaultOf<'freeze'>
@@ -38,7 +38,7 @@ export const killLeader = async (
 ): Promise<FaultEffect> => {
   const { cluster, over } = context
   const wait = { since: performance.now(), timeoutMs: 60_000, signal: over }
-  const event = await cluster.events.waitFor(published(step), wait).catch(() => undefined)
+  const event = await cluster.events.waitFor(reachesStep(cluster.events, step), wait).catch(() => undefined)
   if (event?.kind !== 'sentinel') return NO_TARGET
   await sleepOrAbort(afterMs, over)
   const at = monotonicNow()

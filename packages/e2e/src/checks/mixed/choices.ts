@@ -59,6 +59,27 @@ export const toldOn = ({ evidence }: Recording, channel: string): readonly Choic
 export const choicesIn = (recording: Recording): readonly Choice[] => toldOn(recording, '+selected-slave')
 
 /**
+ * When a sentinel first stored a promotion that the hook or a switchover had announced; `Infinity` if none did. The leader
+ * of such a failover publishes no `+promoted-slave`.
+ */
+export const announcedAt = (recording: Recording, { at, candidate }: Choice): number => {
+  const isNews = (event: SentinelEvent): boolean =>
+    ['+selected-slave', '+promoted-slave'].includes(event.channel)
+      ? choiceOf(event).candidate === candidate
+      : parseSwitch(event)?.to === candidate
+  const next = recording.evidence.filter((line) => line.kind === 'sentinel').find((one) => one.at > at && isNews(one))
+  return next?.channel === '+switch-master' ? next.at : Infinity
+}
+
+/** The promotions that a sentinel has stored, in either way, oldest first. */
+export const recordsIn = (recording: Recording): readonly Choice[] =>
+  choicesIn(recording)
+    .map((choice) => ({ ...choice, at: announcedAt(recording, choice) }))
+    .filter(({ at }) => at < Infinity)
+    .concat(toldOn(recording, '+promoted-slave'))
+    .sort((one, other) => one.at - other.at)
+
+/**
  * Whether a sentinel that was ending a failover of its own has named another master in the place of this one, without
  * electing anybody.
  */

@@ -39,8 +39,8 @@ export const misled: Rule = (recording) => {
 }
 
 /**
- * The first real address that a node follows from this sample on. `switchover()` points a master with paused scripts at
- * port 0 while it releases them. A node that is never pointed anywhere else has no destination.
+ * The first real address that a node follows from this sample on. In the folders of earlier versions, `switchover()`
+ * points a master at port 0 for a moment. A node that is never pointed anywhere else has no destination.
  */
 const destinationOf = ({ evidence }: Recording, { node, at }: { node: string; at: number }): string | undefined =>
   evidence

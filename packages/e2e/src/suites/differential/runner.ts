@@ -3,6 +3,7 @@ import type { Options } from '@switchmaster/client'
 import { HarnessError } from '../../base/errors.js'
 import type { LocalCluster } from '../../clusters/local/cluster.js'
 import type { ClientPlace } from '../../clusters/network.js'
+import { reachesStep } from '../../faults/triggers.js'
 import { type Difference, firstDifference, type Result } from './checks/compare.js'
 import { unexplainedDrops } from './checks/drops.js'
 import { accepting, mismatchesOf, signalOf } from './checks/mismatches.js'
@@ -199,9 +200,10 @@ export class Comparison {
 
   /** Lets the sentinels' events drive the progress, until the returned function is called. */
   #follow(progress: Progress): () => void {
-    return this.#cluster.events.listen((event) => {
-      const moment = event.kind === 'sentinel' ? FAILOVER_EVENTS[event.channel] : undefined
-      if (moment) progress.reach(moment)
+    const { events } = this.#cluster
+    return events.listen((event) => {
+      for (const [step, moment] of Object.entries(FAILOVER_EVENTS))
+        if (reachesStep(events, step)(event)) progress.reach(moment)
     })
   }
 

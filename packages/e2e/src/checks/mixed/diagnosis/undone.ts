@@ -1,5 +1,5 @@
 import type { Recording } from '../../../recording/read.js'
-import { type Choice, choicesIn, gaveUpWaiting, replacedAgain, toldOn } from '../choices.js'
+import { type Choice, choicesIn, gaveUpWaiting, recordsIn, replacedAgain, toldOn } from '../choices.js'
 import { faultsIn, isBetween, isFrozen, nodeAt } from '../notifications.js'
 
 /** How long a write takes that was under way when the client heard that its master is none any more. */
@@ -44,7 +44,7 @@ const endedAt = (recording: Recording, choice: Choice): number | undefined => {
 
 /** Who has recorded this promotion, and when. */
 const recordsOf = (recording: Recording, { at, candidate }: Choice): readonly Choice[] =>
-  toldOn(recording, '+promoted-slave').filter((told) => told.candidate === candidate && told.at > at)
+  recordsIn(recording).filter((told) => told.candidate === candidate && told.at > at)
 
 /** When the leader was ended, or made to forget its failover; not where it had recorded the promotion by then. */
 const forgottenAt = (recording: Recording, choice: Choice): number | undefined => {

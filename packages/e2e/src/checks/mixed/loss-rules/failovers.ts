@@ -2,6 +2,7 @@ import type { SentinelEvent } from '../../../clusters/events.js'
 import { majorityOf, parseSwitch } from '../../../clusters/master.js'
 import type { NodeSample } from '../../../clusters/sample.js'
 import type { Recording } from '../../../recording/read.js'
+import { announcedAt } from '../choices.js'
 import { nodeAt } from '../notifications.js'
 
 /** One failover as the servers' logs show it. Servers appear by name, and what never happened is at `Infinity`. */
@@ -15,6 +16,8 @@ export interface Failover {
   readonly promoted: NodeSample | undefined
   /** Whether the leader published `+promoted-slave`. */
   readonly isRecorded: boolean
+  /** When a sentinel first named the candidate, if the hook or a switchover announced it before the leader. */
+  readonly announcedAt: number
   /** When a majority of the sentinels named the candidate. */
   readonly adoptedAt: number
   /** When the leader finished, aborted or forgot the failover. */
@@ -52,6 +55,7 @@ const failoverOf = (recording: Recording, selection: SentinelEvent): Failover =>
     selectedAt,
     promoted: samplesOf(recording, candidate).find(({ role, askedAt }) => role === 'master' && askedAt >= selectedAt),
     isRecorded: record !== undefined,
+    announcedAt: announcedAt(recording, { at: selectedAt, leader, candidate: address }),
     adoptedAt: firstOfEach[majorityOf(recording.run.sentinels.length) - 1] ?? Infinity,
     endedAt,
   }

@@ -1,6 +1,6 @@
 import type { Call, ListedCommand, LossReport } from '../../../recording/format.js'
 import { type Acknowledged, isAcknowledged, type Recording } from '../../../recording/read.js'
-import { toldOn } from '../choices.js'
+import { recordsIn } from '../choices.js'
 import { executionsIn } from '../executions.js'
 import { Histories } from '../histories.js'
 import { describeWrite, overlaps } from './missing.js'
@@ -47,7 +47,7 @@ export const unreported = (recording: Recording, missing: readonly Acknowledged[
  */
 const describesDiscardedMaster = (recording: Recording, { to, at }: LossReport): boolean => {
   const histories = new Histories(recording)
-  const recorded = toldOn(recording, '+promoted-slave').findLast((one) => one.candidate === to && one.at <= at)
+  const recorded = recordsIn(recording).findLast((one) => one.candidate === to && one.at <= at)
   const master = recorded && histories.before(to, recorded.at)
   return master?.role === 'master' && histories.keptUpTo(master.replid) === 0
 }

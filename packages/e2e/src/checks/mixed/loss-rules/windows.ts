@@ -184,10 +184,7 @@ const overlapping = ({ recording, cluster, failovers }: Facts, second: Failover)
   if (recording.run.class === 'scripts') return []
   const earlier = failovers.slice(0, failovers.indexOf(second))
   const until = second.selectedAt + cluster.failoverTimeoutMs + INFO_PERIOD_MS
-  // The other sentinels' hooks complete a failover that its leader has not recorded.
-  const previous = earlier.findLast(
-    ({ isRecorded, adoptedAt }) => isRecorded || (cluster.hooks && adoptedAt < second.selectedAt),
-  )
+  const previous = earlier.findLast(({ isRecorded, announcedAt }) => isRecorded || announcedAt < second.selectedAt)
   return earlier
     .filter((first) => first.endedAt > second.selectedAt || (first === previous && first.candidate !== second.master))
     .flatMap(({ candidate, selectedAt: from }) =>

@@ -9,7 +9,7 @@ type Draw = (random: Random, cluster: ClusterSettings) => { readonly move: Fault
 /** The waiting faults are armed this long before the move. */
 const ARM_MS = 100
 
-/** A round outlasts `down-after`, the election and the standbys' delay. */
+/** A round outlasts `down-after`, the election and the hooks' runs after `+switch-master`. */
 export const SCRIPTS_ROUND_MS = 6000
 
 const sentinel = (random: Random, { sentinels }: ClusterSettings): SentinelName =>

@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { lossesOf } from '../../../../src/checks/mixed/diagnosis/diagnose.js'
 import type { EvidenceLine } from '../../../../src/recording/format.js'
 import type { Recording } from '../../../../src/recording/read.js'
+import { switched } from '../../evidence.js'
 import { acknowledged, call, NEW, OLD, PROMOTION, sample, schedule, selected, whyOf } from './schedule.js'
 
 describe('A write that is lost because a promotion was undone', () => {
@@ -62,6 +63,7 @@ describe('A write that is lost because a promotion was undone', () => {
       expect(whyUndone([told(1500, 'sentinel-0', '+reset-master')])).toEqual([true, false])
       expect(whyUndone([told(1500, 'sentinel-1', '+reset-master')])).toEqual([false, false])
       expect(whyUndone([told(1300, 'sentinel-0', '+promoted-slave'), ended])).toEqual([false, false])
+      expect(whyUndone([switched(1300, OLD, NEW), ended])).toEqual([false, false])
     })
 
     test('is explained until the client gave up waiting for a leader that stood still, unless that had recorded it', () => {

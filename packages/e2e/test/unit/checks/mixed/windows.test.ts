@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest'
 import { lossWindows } from '../../../../src/checks/mixed/loss-rules/windows.js'
+import type { SentinelEvent } from '../../../../src/clusters/events.js'
 import { type FaultKind, SCRIPT_FAULTS } from '../../../../src/faults/fault.js'
 import type { ClusterSettings, EvidenceLine } from '../../../../src/recording/format.js'
+import { switched } from '../../evidence.js'
 import { acknowledged, call, NEW, OLD, sample, schedule, selected } from './schedule.js'
 
 const fault = (type: FaultKind, on: string[], at: number, until: number): EvidenceLine => ({
@@ -106,7 +108,16 @@ test('a failover that begins before the previous one has ended', () => {
     'overlapping failovers: redis-1 950..15500',
     'overlapping failovers: 127.0.0.1:7002 950..15500',
   ])
-  expect(windowsWith([second, adopted(1400)])).toEqual([])
+})
+
+test('an announced failover counts like one that its leader has recorded', () => {
+  const stale = { ...selected(1500, '127.0.0.1:7002'), sentinel: 'sentinel-1' } as SentinelEvent
+  const next = { ...stale, payload: stale.payload.replace(/7000$/, '7001') }
+  const earlier = ['+selected-slave', '+promoted-slave'].map((channel) => selected(100, OLD, channel))
+  for (const end of [[adopted(1400)], [selected(1300, NEW, '+promoted-slave'), adopted(1400)]]) {
+    expect(windowsWith([...earlier, switched(200, NEW, OLD, 'sentinel-0'), ...end, next])).toEqual([])
+    expect(windowsWith([...end, stale])).toHaveLength(2)
+  }
 })
 
 test.each(SCRIPT_FAULTS)('%s opens no window', (type) => {
