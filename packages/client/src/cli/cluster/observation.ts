@@ -15,6 +15,14 @@ export interface Observation {
   readonly once?: ResolvedOnce | undefined
   /** The application's settings for the write lease. Only `doctor` adds them. */
   readonly lease?: Pick<Failover, 'isolation' | 'leaseTimeoutMs'>
+  /** Only `doctor` asks, and only if a sentinel has the failover hook. */
+  readonly deniedToHook?: readonly MissingRules[]
+}
+
+/** The ACL rules that a user needs on one server. */
+export interface MissingRules extends Address {
+  readonly user: string
+  readonly rules: readonly string[]
 }
 
 export interface SentinelSeen extends Address {

@@ -21,7 +21,7 @@ import { notificationsDiffer } from './checks/notifications.js'
 import { diskFails, noPersistence, rewriteFails } from './checks/persistence.js'
 import { noPromotableReplica, noReplica } from './checks/replicas.js'
 import { roleNotStored, snapshotsOnly, supervisorMissing } from './checks/restart.js'
-import { clientRights, sentinelRights, switchoverRights } from './checks/rights.js'
+import { clientRights, hookRights, sentinelRights, switchoverRights } from './checks/rights.js'
 import { commandsRenamed, limitsDiffer, persistenceDiffers, replicaWritable, usersDiffer } from './checks/successors.js'
 import { unreachable } from './checks/unreachable.js'
 import { versionsDiffer } from './checks/versions.js'
@@ -72,6 +72,7 @@ export const CHECKS: readonly Check[] = [
   chainedReplica,
   strayReplica,
   sentinelRights,
+  hookRights,
   clientRights,
   switchoverRights,
   usersDiffer,

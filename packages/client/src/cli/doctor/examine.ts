@@ -7,12 +7,30 @@ import { asRecord, asRecords } from '../../sentinels/answer.js'
 import { type Fields, numberIn, parseInfo } from '../../server/info.js'
 import { authCommand } from '../../server/side-connection.js'
 import { replicationLogin } from '../../switchover/preflight.js'
-import { askNode, clockAhead, isForbidden, refusedOf } from '../cluster/ask.js'
-import { answering, type Examined, type NodeSeen, type Observation, type SentinelSeen } from '../cluster/observation.js'
+import { askNode, clockAhead, isForbidden, nameOf, refusedOf } from '../cluster/ask.js'
+import {
+  answering,
+  type Examined,
+  hasFailoverHook,
+  type MissingRules,
+  type NodeSeen,
+  type Observation,
+  type SentinelSeen,
+  watching,
+} from '../cluster/observation.js'
 import { type Keyspace, NO_ACCESS, probe, probeMarker } from '../cluster/probe.js'
 import { type Entry, visit } from '../cluster/visit.js'
 import { LIMITS } from './checks/successors.js'
-import { CLIENT, deniedTo, ELECTION, SENTINEL, SWITCHOVER, sentinelUsersIn } from './permissions.js'
+import {
+  aclRules,
+  CLIENT,
+  deniedTo,
+  ELECTION,
+  hookCommands,
+  SENTINEL,
+  SWITCHOVER,
+  sentinelUsersIn,
+} from './permissions.js'
 import { lacksDataAccess, parseUsers } from './users.js'
 
 /** The settings that the checks need. No finding may quote `masterauth`. */
@@ -181,14 +199,36 @@ const examineReplication = async (node: NodeSeen, observation: Observation, entr
   return { ...node, seen: { ...seen, examined: { ...seen.examined, rejectedBy } } }
 }
 
+type Entries = Readonly<Record<'sentinel' | 'node', Entry>>
+
+/** The hook authenticates as its sentinel does. */
+const examineHook = async (observation: Observation, entries: Entries): Promise<MissingRules[]> => {
+  if (!watching(observation).some(({ says }) => hasFailoverHook(says))) return []
+  const missing = async (kind: keyof Entries, { host, port }: Address, user: string): Promise<MissingRules[]> => {
+    const commands = hookCommands(`${kind}s`, entries.sentinel.tls !== undefined)
+    const denied = await deniedTo(user, commands, { host, port }, entries[kind])
+    const rules = aclRules(commands.filter((command) => denied?.includes(nameOf(command))))
+    if (rules.length === 0) return []
+    // A server rejects a channel's rule for a user who has all channels.
+    const { channels } = asRecord(await ask({ host, port }, entries[kind], 'ACL', 'GETUSER', user))
+    const hasAllChannels = channels === '&*' || channels === '*'
+    return [{ host, port, user, rules: rules.filter((rule) => !(hasAllChannels && rule.startsWith('&'))) }]
+  }
+  const onNodes = answering(observation).map(({ word: { examined }, ...node }) =>
+    examined?.sentinelUser === undefined ? [] : missing('node', node, examined.sentinelUser),
+  )
+  const onSentinels = observation.sentinels.flatMap(({ seen, ...sentinel }) =>
+    seen.type === 'answered' ? (seen.peerUsers ?? []).map(({ user }) => missing('sentinel', sentinel, user)) : [],
+  )
+  return (await Promise.all([...onNodes, ...onSentinels])).flat()
+}
+
 /** Adds to an observation whether the servers would accept each other in a failover. */
-export const examinePeers = async (
-  observation: Observation,
-  entry: { readonly sentinel: Entry; readonly node: Entry },
-): Promise<Observation> => {
+export const examinePeers = async (observation: Observation, entry: Entries): Promise<Observation> => {
   const [sentinels, nodes] = await Promise.all([
     Promise.all(observation.sentinels.map((sentinel) => examineSentinel(sentinel, entry.sentinel))),
     Promise.all(observation.nodes.map((node) => examineReplication(node, observation, entry.node))),
   ])
-  return { ...observation, sentinels, nodes }
+  const examined = { ...observation, sentinels, nodes }
+  return { ...examined, deniedToHook: await examineHook(examined, entry) }
 }

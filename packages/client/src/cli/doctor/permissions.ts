@@ -1,4 +1,5 @@
 import type { Address } from '../../base/address.js'
+import { HANDOVER_CHANNEL } from '../../pubsub/channels.js'
 import type { Commands } from '../../server/exchange.js'
 import { isForbidden, nameOf } from '../cluster/ask.js'
 import { type Entry, visit } from '../cluster/visit.js'
@@ -38,6 +39,58 @@ export const SWITCHOVER: Commands = [
 /** What a sentinel sends to its peers to agree that the master is down and to elect a leader. */
 export const ELECTION: Commands = [['PING'], ['SENTINEL', 'IS-MASTER-DOWN-BY-ADDR', '127.0.0.1', '6379', '0', '*']]
 
+type Servers = 'nodes' | 'sentinels'
+
+/** What the failover hook sends, as the sentinels' users. A test compares the manual with this list. */
+export const HOOK_COMMANDS: Readonly<Record<Servers, Commands>> = {
+  nodes: [
+    ['INFO'],
+    ['SLAVEOF', 'NO', 'ONE'],
+    ['CONFIG', 'REWRITE'],
+    ['CLIENT', 'PAUSE', '1', 'WRITE'],
+    ['CLIENT', 'UNPAUSE'],
+    ['CLIENT', 'LIST'],
+    ['CLIENT', 'KILL', 'TYPE', 'normal'],
+    ['PUBSUB', 'NUMSUB'],
+    ['PUBLISH', HANDOVER_CHANNEL, ''],
+  ],
+  sentinels: [
+    ['SENTINEL', 'MASTER', ''],
+    ['SENTINEL', 'REPLICAS', ''],
+    ['SENTINEL', 'SENTINELS', ''],
+    ['SENTINEL', 'MYID'],
+    ['SENTINEL', 'GET-MASTER-ADDR-BY-NAME', ''],
+    ['SENTINEL', 'IS-MASTER-DOWN-BY-ADDR', '127.0.0.1', '6379', '0', '*'],
+    ['PUBLISH', '__sentinel__:hello', ''],
+  ],
+}
+
+/** With TLS, the hook also keeps connections ready. */
+export const HOOK_TLS_COMMANDS: Readonly<Record<Servers, Commands>> = {
+  nodes: [['CLIENT', 'SETNAME', '']],
+  sentinels: [['SUBSCRIBE', '+elected-leader', '+switch-master']],
+}
+
+export const hookCommands = (on: Servers, hasTls: boolean): Commands => [
+  ...HOOK_COMMANDS[on],
+  ...(hasTls ? HOOK_TLS_COMMANDS[on] : []),
+]
+
+const channelsOf = ([name, ...args]: readonly string[]): string[] => {
+  if (name === 'PUBLISH') return args.slice(0, 1)
+  return name === 'SUBSCRIBE' ? args : []
+}
+
+/** The ACL rule for a command's name, such as `CLIENT LIST`. */
+export const ruleFor = (name: string): string => `+${name.toLowerCase().replace(' ', '|')}`
+
+/** The ACL rules that allow these commands and their channels. */
+export const aclRules = (commands: Commands): string[] => [
+  ...new Set([...commands.map(nameOf).map(ruleFor), ...commands.flatMap(channelsOf).map((channel) => `&${channel}`)]),
+]
+
+export const hookRules = (on: Servers): string[] => aclRules(hookCommands(on, true))
+
 /** The users of the sentinels' connections, from CLIENT LIST: those for commands are called `sentinel-<id>-cmd`. */
 export const sentinelUsersIn = (clients: string): string[] => [
   ...new Set([...clients.matchAll(/ name=sentinel-\w+-cmd .* user=(\S+)/g)].map(([, user = '']) => user)),
@@ -50,6 +103,7 @@ const CATEGORIES_IN_REDIS_6: Readonly<Record<string, readonly string[]>> = {
   ping: ['fast', 'connection'],
   info: ['slow', 'dangerous'],
   publish: ['pubsub', 'fast'],
+  pubsub: ['pubsub', 'slow'],
   subscribe: ['pubsub', 'slow'],
   multi: ['fast', 'transaction'],
   exec: ['slow', 'transaction'],
@@ -71,6 +125,12 @@ export const rulesAllow = (rules: string, command: readonly string[]): boolean =
   const matching = [name, `${name}|${subcommand}`, ...categories]
   const last = rules.split(' ').findLast((rule) => matching.includes(rule.slice(1).toLowerCase()))
   return last?.startsWith('+') ?? false
+}
+
+/** Only the text before a pattern's first wildcard is compared, so that no channel is falsely reported as denied. */
+const mayMatch = (pattern: string, channel: string): boolean => {
+  const wildcard = pattern.search(/[*?[\\]/)
+  return wildcard < 0 ? pattern === channel : channel.startsWith(pattern.slice(0, wildcard))
 }
 
 const lacksDryRun = (reply: unknown): boolean => reply instanceof Error && /unknown subcommand/i.test(reply.message)
@@ -96,5 +156,8 @@ export const deniedTo = async (
   const [fields] = described.type === 'answered' ? described.replies : []
   if (!Array.isArray(fields)) return undefined
   const rules = String(fields[fields.indexOf('commands') + 1])
-  return commands.filter((command) => !rulesAllow(rules, command)).map(nameOf)
+  const patterns: unknown = fields[fields.indexOf('channels') + 1]
+  const mayUse = (channel: string): boolean =>
+    !Array.isArray(patterns) || patterns.some((pattern) => mayMatch(String(pattern), channel))
+  return commands.filter((command) => !rulesAllow(rules, command) || !channelsOf(command).every(mayUse)).map(nameOf)
 }

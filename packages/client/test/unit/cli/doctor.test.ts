@@ -77,6 +77,10 @@ const SPOILED: Readonly<Record<string, Observation>> = {
   'chained-replica': observed(replicaAt(6380, { info: { master_port: '6381' } })),
   'stray-replica': observed(replicaAt(6380, { info: { master_port: '7000', master_replid: 'another' } })),
   'sentinel-lacks-rights': observed(masterAt(6379, forbidden('sentinel', ['CONFIG REWRITE']))),
+  'hook-lacks-rights': {
+    ...observed(),
+    deniedToHook: [{ host: HOST, port: 6379, user: 'peer', rules: ['+client|list'] }],
+  },
   'client-lacks-rights': observed(sentinelAt(26379, { refused: ['SENTINEL REPLICAS'] })),
   'switchover-lacks-rights': observed(masterAt(6379, forbidden('switchover', ['CONFIG SET']))),
   'min-replicas-missing': observed(masterAt(6379, { config: { 'min-replicas-to-write': '0' } })),

@@ -1,10 +1,10 @@
 import type { Address } from '../../../base/address.js'
 import { answering, type Forbidden, type Observation } from '../../cluster/observation.js'
 import type { Case, Check } from '../check.js'
+import { ruleFor } from '../permissions.js'
 
 /** The ACL rules that allow a command. Channels are a permission of their own. */
-const rightTo = (command: string): string[] =>
-  command === 'SUBSCRIBE' ? ['&*', '+subscribe'] : [`+${command.toLowerCase().replace(' ', '|')}`]
+const rightTo = (command: string): string[] => (command === 'SUBSCRIBE' ? ['&*', '+subscribe'] : [ruleFor(command)])
 
 /** A server that refuses these commands, if there are any. */
 const refusing = ({ host, port }: Address, commands: readonly string[], found: string): Case[] =>
@@ -60,6 +60,22 @@ export const sentinelRights: Check = {
         values: { sentinel_user: examined?.sentinelUser ?? 'default' },
       })),
     ),
+}
+
+export const hookRights: Check = {
+  code: 'hook-lacks-rights',
+  trigger: "A sentinel has the failover hook, and a server's ACL denies one of its commands to the sentinels' user.",
+  severity: 'warning',
+  means: 'Failovers can take longer, and a planned one can lose writes or messages.',
+  cure: 'Grant the permissions to that user:',
+  command: 'redis-cli -h {host} -p {port} ACL SETUSER {sentinel_user} {rights}',
+  find: ({ deniedToHook = [] }) =>
+    deniedToHook.map(({ host, port, user, rules }) => ({
+      host,
+      port,
+      found: `The hook's user ${user} needs ${rules.join(' ')}.`,
+      values: { sentinel_user: user, rights: rules },
+    })),
 }
 
 export const clientRights: Check = {

@@ -95,11 +95,12 @@ const HIDDEN_CANDIDATE: Obstacle = {
   reason: 'A replica with replica-announced no may be promoted, and it cannot be inspected.',
 }
 
-/** The leader's hook repoints the replicas at once, but only if a majority of two or more sentinels runs it. */
-const repointsAtOnce = ({ says }: Contender, remaining: readonly Contender[]): boolean =>
+/** The leader's hook repoints the replicas at once if it may announce the promotion, which takes a majority of two or more. */
+const repointsAtOnce = ({ says }: Contender, remaining: readonly Contender[], { deniedToHook }: Observation): boolean =>
   hasFailoverHook(says) &&
-  says.sentinels.length > 0 &&
-  remaining.filter((one) => hasFailoverHook(one.says)).length >= majorityOf(says.sentinels.length + 1)
+  !says.record['client-reconfig-script'] &&
+  !deniedToHook?.length &&
+  remaining.length >= Math.max(2, majorityOf(says.sentinels.length + 1))
 
 const lossInFailover = (observation: Observation, master: Master, candidates: readonly Replica[]): LossKind => {
   if (candidates.length === 0) return 'disk'
@@ -123,7 +124,9 @@ export const withoutMaster = (observation: Observation, master: Master, isLost: 
     const courses = [promotion, { ...promotion, replicas: replicas.filter(canResync) }]
     const ways = candidates.flatMap((candidate) => courses.map((course) => obstaclesFor(candidate, course)))
     if (hiddenReplicas(leader.says) > 0) ways.push([HIDDEN_CANDIDATE])
-    const waits = repointsAtOnce(leader, contenders) ? [] : candidates.map((one) => followingOf(one, promotion))
+    const waits = repointsAtOnce(leader, contenders, observation)
+      ? []
+      : candidates.map((one) => followingOf(one, promotion))
     return { candidates, waits, ways: ways.length > 0 ? ways : [[noCandidate(leader)]] }
   })
   const candidates = attempts.flatMap((attempt) => attempt.candidates)
