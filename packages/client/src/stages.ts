@@ -103,7 +103,7 @@ export const installStages = (setting: Setting): Stages => {
   const sentinel = resolved.kind === 'sentinel' ? resolved : undefined
   const scans = facts &&
     sentinel && { open: facts.scans, restarts: sentinel.restartScans, storesReplies: sentinel.once !== undefined }
-  const session = new Session({ redis, clock, commands, scans, restored })
+  const session = new Session({ redis, clock, commands, scans, restored, isLabeled: connector?.isForMaster })
   const base: Stages =
     connector && sentinel ? failoverStages(setting, connector, sentinel, session) : directStages(setting, session)
   const gate = base.delivery?.gate

@@ -10,6 +10,7 @@ import { askForClient, type Interview, interviewOn } from '../server/role.js'
 import { type Endpoint, SideConnection } from '../server/side-connection.js'
 import { type Access, permissionsOn } from './access.js'
 import { dataError, diagnose, notTheRole, quarantined, refusedError } from './errors.js'
+import { DEFAULT_NAME } from './label.js'
 import type { ClientSettings } from './settings.js'
 
 /** Aborts an attempt whose target is no longer the right one; never seen by the user. */
@@ -54,7 +55,8 @@ const verify = async (connection: SideConnection, access: NodeAccess, signal: Ab
   const role = requiredRole(target, access)
   watch.facts.permissions.expire(settings.username?.(), watch.master, settings.clock.now())
   const permissions = permissionsOn(target, access)
-  const answer = await askForClient(connection, signal, permissions)
+  const followsMaster = settings.role === 'master' && !settings.probesReplicas
+  const answer = await askForClient(connection, signal, permissions, followsMaster ? DEFAULT_NAME : undefined)
   if (answer.type === 'refused') {
     if (role === 'master') provided?.refused()
     else provided?.refusedByReplica()

@@ -274,7 +274,7 @@ export class Changeover implements Owner {
   }
 
   /**
-   * The failover hook keeps a demoted master paused for the sake of other libraries, so its replies would never come. Such a
+   * A demoted master stays paused until other libraries are disconnected, and this client need not wait for that. Such a
    * node replies as a replica on another connection, while this one stays silent.
    */
   async #endDrainIfPaused(drained: Promise<void>): Promise<void> {
@@ -283,19 +283,16 @@ export class Changeover implements Owner {
     const { socket } = redis
     const stopDraining = this.#stopDraining
     let isDraining = true
-    let isDemoted = false
     void drained.then(() => {
       isDraining = false
     })
     while (isDraining && target && permissions.allows('role')) {
       const bytesRead = socket?.bytesRead
-      await sleep(clock, DEMOTION_POLL_MS)
-      if (!isDraining) return
       const inspection = await watch.inspector.ask(connector.endpoint(target), [['ROLE']], 0, permissions)
       const role = inspection?.replies[0]
       if (permissions.note('role', role) || !Array.isArray(role)) return
-      if (isDemoted && socket?.bytesRead === bytesRead) return stopDraining()
-      isDemoted = String(role[0]) === 'slave'
+      if (String(role[0]) === 'slave' && socket?.bytesRead === bytesRead) return stopDraining()
+      await sleep(clock, DEMOTION_POLL_MS)
     }
   }
 

@@ -82,13 +82,15 @@ const describeWith = async (
   return [{ ...answer, ...describeServer(connection.address, sections) }, replies]
 }
 
-/** Asks for the role, the description and the ID of a connection that a client is going to use. */
+/** Asks for the role, the description and the ID of a connection that a client is going to use, and names it. */
 export const askForClient = async (
   connection: SideConnection,
   signal: AbortSignal,
   permissions: UserPermissions,
+  name: string | undefined,
 ): Promise<RoleAnswer & ServerDescription> => {
-  const [answer, [hello]] = await describeWith(connection, [HELLO], signal, permissions)
+  const greeting = name ? [...HELLO, 'SETNAME', name] : HELLO
+  const [answer, [hello]] = await describeWith(connection, [greeting], signal, permissions)
   return { ...answer, clientId: Array.isArray(hello) ? helloField(hello, 'id') : undefined }
 }
 

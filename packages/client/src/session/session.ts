@@ -1,6 +1,7 @@
 import { type Clock, queueMicrotask } from '../base/clock.js'
 import { type CommandTable, changesData } from '../commands/command-table.js'
 import { specOf } from '../commands/spec.js'
+import { isDefaultName, tagLibrary } from '../connection/label.js'
 import { authOf } from '../credentials/authentication.js'
 import type { SecretsKeeper } from '../credentials/secrets-keeper.js'
 import type { Adapter } from '../ioredis/adapter.js'
@@ -12,12 +13,14 @@ import type { LoadedScripts } from '../server/loaded-scripts.js'
 import { Cursors, type ScanSettings } from './cursors.js'
 import { Database, indexOf, selectedByTransaction } from './database.js'
 import { Shutdown } from './shutdown.js'
-import { type Transaction, Transactions, transactionOf, type Watch, watchOf } from './transactions.js'
+import { membershipOf, type Transaction, Transactions, transactionOf, type Watch, watchOf } from './transactions.js'
 
 export interface SessionParts {
   readonly redis: Adapter
   readonly clock: Clock
   readonly commands: () => CommandTable
+  /** Whether the client follows the master, so that its connections have a label. */
+  readonly isLabeled?: boolean | undefined
   readonly scans?: ScanSettings | undefined
   /**
    * Defined for a client with sentinels. Its next connection gets these, it drops a command that times out before it is
@@ -57,6 +60,7 @@ export class Session implements Stage {
   readonly cursors: Cursors
   readonly #redis: Adapter
   readonly #restored: SessionParts['restored']
+  readonly #isLabeled: boolean
   readonly #configuredName: string | undefined
   /** The subscriptions and blocking commands without a result, wherever they wait. */
   readonly #lasting = new Set<Sendable>()
@@ -71,9 +75,10 @@ export class Session implements Stage {
   /** `stuck` means that the server has refused the DISCARD or RESET which should have ended it. */
   #multiOnServer: 'none' | 'open' | 'stuck' = 'none'
 
-  constructor({ redis, clock, commands, scans, restored }: SessionParts) {
+  constructor({ redis, clock, commands, scans, restored, isLabeled = false }: SessionParts) {
     this.#redis = redis
     this.#restored = restored
+    this.#isLabeled = isLabeled
     this.#confirmed = Number(redis.options.db ?? 0)
     this.#database = new Database(this.#confirmed)
     this.#configuredName = redis.options.connectionName
@@ -148,7 +153,7 @@ export class Session implements Stage {
       next(item, new Error((reply as Error).message))
     } else {
       this.#answered(command, reply)
-      next(item, reply)
+      next(item, this.#isLabeled && isDefaultName(command, reply) ? null : reply)
     }
   }
 
@@ -173,6 +178,7 @@ export class Session implements Stage {
       this.#bind(command)
       this.#isAltered ||= altersConnection || (name === 'client' && !isClientQuery(command))
     }
+    if (name === 'client' && this.#isLabeled) this.#label(command, isHandshake)
     if (scans) this.cursors.guard(command, stream !== undefined)
     else if (name === 'select' && !isHandshake) this.#select(command)
     else if (name === 'reset') this.#changeDatabase(command, 0, (error) => (error ? undefined : 0))
@@ -343,6 +349,18 @@ export class Session implements Stage {
       if (error) return
       secrets.override(redis.options, { username, password })
       redis.auth = authOf(redis.options)
+    })
+  }
+
+  /** Adds the label to the handshake, and keeps it out of a transaction's replies. */
+  #label(command: Sendable, isHandshake: boolean): void {
+    if (isHandshake) tagLibrary(command)
+    const member = membershipOf(command)
+    if (!member) return
+    const index = member.position - 1
+    member.transaction.onExecuted ??= []
+    member.transaction.onExecuted.push((replies) => {
+      if (Array.isArray(replies) && isDefaultName(command, replies[index])) replies[index] = null
     })
   }
 

@@ -3,6 +3,7 @@ import { Redis as IORedis } from 'ioredis'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { until } from '../../../../e2e/src/base/wait.js'
 import { type LocalCluster, type LocalNode, startLocal } from '../../../../e2e/src/index.js'
+import { DEFAULT_NAME, isLabeled } from '../../../src/connection/label.js'
 import {
   codeOf,
   connectionsOf,
@@ -66,6 +67,29 @@ it('connectionName is what the server lists the connection under', async () => {
   await redis.ping()
   const names = (await connectionsOf(cluster, cluster.master)).map(({ name }) => name)
   expect(names.filter((name) => name === 'billing')).toHaveLength(1)
+})
+
+it.for([{}, { protocol: 2 }, { durable: true }] as const)(
+  'a connection has a label that CLIENT GETNAME does not show, with %o',
+  async (options) => {
+    await using redis = new Redis(optionsFor(cluster, options))
+    expect(isLabeled(await redis.client('INFO'))).toBe(true)
+    expect(await redis.client('GETNAME')).toBeNull()
+    expect(await redis.multi().echo(DEFAULT_NAME).client('GETNAME').exec()).toEqual([
+      [null, DEFAULT_NAME],
+      [null, null],
+    ])
+  },
+)
+
+it('a named connection has the label in its library name, and a connection to a replica has none', async () => {
+  await using named = new Redis(optionsFor(cluster, { connectionName: 'named', clientInfoTag: 'shop' }))
+  await using reader = new Redis(optionsFor(cluster, { role: 'slave' }))
+  const line = await named.client('INFO')
+  const hasLibraryNames = line.includes(' lib-name=')
+  expect(line.includes(' lib-name=ioredis(shop;switchmaster) ')).toBe(hasLibraryNames)
+  expect(isLabeled(line)).toBe(hasLibraryNames)
+  expect(isLabeled(await reader.client('INFO'))).toBe(false)
 })
 
 it('lazyConnect opens nothing until the first command', async () => {
