@@ -4,7 +4,7 @@
 #
 # The caller sets old_master and new_master to addresses, and defines ask_old_master. ASK... is a command that sends its arguments to
 # one server. The steps avoid piping commands to a data node, because redis-cli 7.0 would first download their documentation.
-# shellcheck disable=SC2154 # the caller's variables
+# shellcheck disable=SC2034,SC2154 # the caller's variables
 
 . "$SCRIPTS/core-clients.sh"
 
@@ -21,45 +21,60 @@ pause_writes() {
 # ask_member ADDRESS COMMAND...: a node that is stopping reaches its own server by another address.
 ask_member() { if [ "$1" = "$old_master" ]; then shift && ask_old_master "$@"; else ask_node "$@"; fi; }
 
-# complete_move: takes the steps from "verify" on, after read_view. Fails, and sets move_obstacle, if it may not repoint yet.
-# Otherwise it sets move_old_state. That, ALSO_REPOINT and ALSO_SAVE are states of compare_with_promoted.
+# complete_move: takes the steps from "verify" on, after read_view. Fails, and sets move_obstacle, if it may not repoint yet. Otherwise
+# it sets move_is_demoted. ALSO_REPOINT and ALSO_SAVE name further states of compare_with_promoted.
 complete_move() {
-  local deadline repointed states="paused linked unlinked ${ALSO_REPOINT:-}"
-  verify_promotion && read_clock && deadline=$((REPLY + 1500)) && announce_promotion || return 1
-  # A leader that is still at work limits the number of simultaneous full resyncs.
-  [ -n "$move_has_leader" ] || states="$states ahead"
-  move_obstacle='the steps are running late'
-  is_before "$deadline" || return 1
-  repointed=$(for_nodes "$states" repoint)
-  [ -z "$repointed" ] || log "repointed ${repointed}to $new_master"
-  move_old_state=$NEWLINE$move_nodes && move_old_state=${move_old_state#*"$NEWLINE$old_master "} && move_old_state=${move_old_state%%"$NEWLINE"*}
-  case " $repointed" in *" $old_master "*) move_old_state=follows ;; esac
-  case $move_old_state in
-    follows) drain_clients ask_old_master ;;
-    paused | diverged | master)
-      log "WARNING: $old_master may have data that $new_master lacks, which Sentinel will discard"
-      sleep 0.3
-      disconnect_clients ask_old_master && log "disconnected the clients of $old_master"
-      ;;
+  local outcome states="paused linked unlinked ${ALSO_REPOINT:-}"
+  verify_promotion || return 1
+  move_obstacle="the sentinels have not agreed on $new_master in time"
+  outcome=$({ { (exec >&4 4>&- && announce_promotion) && for_nodes "$states" permit; } | for_nodes "$states" repoint 3<&0; } 4>&1)
+  case $outcome in
+    # A leader that is still at work limits the number of simultaneous full resyncs.
+    agreed,leads*) ;;
+    agreed*) for_nodes ahead permit | for_nodes ahead repoint 3<&0 >/dev/null && states="$states ahead" ;;
+    *) return 1 ;;
+  esac
+  move_is_demoted=yes
+  case "$outcome $move_nodes" in
+    *" $old_master,follows"*) drain_clients ask_old_master ;;
+    *" $old_master,paused"* | *" $old_master,diverged"* | *" $old_master,master"*) release_undemoted ;;
     # Saving blocks a replica, and clients are waiting for its resync.
-    *) sleep 0.3 ;;
+    *) move_is_demoted='' && sleep 0.3 ;;
   esac
   for_nodes "$states ${ALSO_SAVE:-}" save_role
 }
 
-# for_nodes "STATE..." FUNCTION: calls it at once with the address of each node that verify_promotion found in one of these states.
-for_nodes() {
-  echo "$move_nodes" | {
-    while read -r address state; do case " $1 " in *" ${state:-none} "*) "$2" "$address" & ;; esac; done
-    wait
-  }
+# release_undemoted: first gives the clients that follow the sentinels the time to leave, and a switchover the time to demote it.
+release_undemoted() {
+  sleep 0.3
+  ! is_replica ask_old_master || { drain_clients ask_old_master; return; }
+  move_is_demoted=''
+  log "WARNING: $old_master may have data that $new_master lacks, which Sentinel will discard"
+  disconnect_clients ask_old_master && log "disconnected the clients of $old_master"
 }
 
-# repoint ADDRESS: prints the address if the node confirms it.
+# for_nodes "STATE..." FUNCTION: calls it in parallel with the address of each node in one of these states.
+for_nodes() (
+  for node in $move_nodes; do case " $1 " in *" ${node#*,} "*) "$2" "${node%,*}" & ;; esac; done
+  wait
+)
+
+# repoint ADDRESS: connects, waits for a permit on descriptor 3, and prints the node's new state. Connecting early matters, because
+# clients find an announced master at once, and min-replicas-to-write refuses them until it has a replica. Without a permit, the
+# command has no port and fails.
 repoint() {
-  expect_ok "repoint $1" ask_twice ask_member "$1" "${REPLICAOF_COMMAND:-REPLICAOF}" "${new_master%:*}" "${new_master##*:}" >&2 &&
-    printf '%s ' "$1"
+  local reply
+  reply=$({ read -r _ <&3 && printf %s "${new_master##*:}"; } |
+    ASK_TIMEOUT=2 ask_member "$1" -x "${REPLICAOF_COMMAND:-REPLICAOF}" "${new_master%:*}")
+  case $reply in
+    OK*) printf ' %s,follows' "$1" && log "repointed $1 to $new_master" >&2 ;;
+    *'not an integer'* | *Invalid*port*) ;;
+    *) log "WARNING: could not repoint $1: ${reply:-no reply}" >&2 ;;
+  esac
 }
+
+# A permit is one byte, so that several readers can share a pipe.
+permit() { echo; }
 
 save_role() { ASK_TIMEOUT=5 expect_ok "save the role of $1" ask_twice ask_member "$1" CONFIG REWRITE; }
 
@@ -108,42 +123,40 @@ EOF
 announce_promotion() {
   local peer epoch="$view_epoch" needed=''
   [ "$view_master" = "$new_master" ] || epoch=$view_own_epoch needed=$view_majority
-  move_obstacle="the sentinels do not agree on $new_master"
-  move_has_leader=$({
+  read_clock
+  {
     send_hello "$view_sentinel" "$epoch" &
     for peer in $view_peers; do peer=${peer%,*} && { send_hello "${peer%,*}:${peer#*,}" "$epoch" & }; done
-  } | count_agreement "$needed")
+  } | count_agreement $((REPLY + 1500)) "$needed"
 }
 
-# count_agreement [NEEDED]: reads the lines of send_hello, and prints something if a leader is still at work. With NEEDED, it does not
-# wait for the remaining sentinels.
+# count_agreement DEADLINE [NEEDED]: reads the lines of send_hello, and prints "agreed" or "agreed,leads", or fails. With NEEDED, it does
+# not wait for the remaining sentinels.
 count_agreement() {
-  local standing refusal agreed=0 opposed=0
-  while read -r standing refusal; do
+  local standing refusal agreed=0 opposed=0 leads=''
+  while [ "$agreed" != "$2" ] && read -r standing refusal; do
     [ -z "$refusal" ] || log "WARNING: a sentinel refused a command: $refusal" >&2
     case $standing in agrees | leads) agreed=$((agreed + 1)) ;; replaces) return 1 ;; *) opposed=$((opposed + 1)) ;; esac
-    [ "$standing" != leads ] || echo yes
-    [ "$agreed" != "$1" ] || return 0
+    [ "$standing" != leads ] || leads=,leads
   done
-  [ -z "$1" ] && [ "$agreed" -gt "$opposed" ]
+  [ "$agreed" -ge "${2:-$((opposed + 1))}" ] && is_before "$1" && echo "agreed$leads"
 }
 
 # send_hello SENTINEL EPOCH: prints whether it then agrees, still leads this failover, already replaces the new master, or differs.
 send_hello() {
-  local leader="$view_id"
   {
     vote_query
     if find_sender "$1" || { read_view "$1" && find_sender "$1"; }; then
       echo "PUBLISH __sentinel__:hello $REPLY,$2,$MASTER_NAME,${new_master%:*},${new_master##*:},$2"
     fi
     printf 'SENTINEL %s %s\n' MASTER "$MASTER_NAME" GET-MASTER-ADDR-BY-NAME "$MASTER_NAME"
-  } | ask_sentinel "$1" | awk -v new="$new_master" -v epoch="$2" -v leader="$leader" "$READ_SENTINEL"'
+  } | { ask_sentinel "$1" || echo timeout; } | awk -v new="$new_master" -v epoch="$2" -v leader="$view_id" "$READ_SENTINEL"'
     END {
       voted = line[3] + 0
       if (line[NR - 1] ":" line[NR] != new) standing = "differs"
       else if (value["flags"] ~ /failover_in_progress/) standing = value["ip"] ":" value["port"] == new ? "replaces" : "leads"
       else standing = voted > epoch + 0 || (voted == epoch + 0 && line[2] != leader) ? "differs" : "agrees"
-      if (NR) print standing, refusal
+      if (NR && line[NR] != "timeout") print standing, refusal
     }' 2>/dev/null
 }
 
@@ -209,7 +222,7 @@ describe_node() {
 }
 
 # compare_with_promoted NEW-ADDRESS: reads the lines of survey and await_promotion. The promoted node has the former history below
-# END-OFFSET. Prints each address with one of these states:
+# END-OFFSET. Prints ADDRESS,STATE for each node, with one of these states:
 #   follows    it already replicates from the promoted node
 #   paused     it is the old master, accepts no writes, and has nothing that the promoted node lacks
 #   linked     it is a replica that has nothing more either, and is still connected to the old master
@@ -231,7 +244,7 @@ compare_with_promoted() {
         else if (role == "master") state = history != former || !paused ? "master" : ahead ? "diverged" : "paused"
         else if (history != former && history != current) state = "unrelated"
         else state = ahead ? "ahead" : $8 == "up" ? "linked" : "unlinked"
-        print address, state
+        printf "%s,%s ", address, state
       }
     }'
 }
@@ -239,7 +252,7 @@ compare_with_promoted() {
 # early_obstacle: reads those states, and prints why the announcement has to be left to the leader, if there is a reason. A leader
 # that gets the hello drops its failover, so nothing may remain that only the leader would do.
 early_obstacle() {
-  awk -v old="$old_master" -v new="$new_master" -v connected="$view_connected" -v flags="$view_flags" -v script="$view_script" \
+  awk -F, -v RS=' ' -v old="$old_master" -v new="$new_master" -v connected="$view_connected" -v flags="$view_flags" -v script="$view_script" \
     -v peers="$view_peers" -v majority="$view_majority" -v leads="$((view_own_epoch > view_epoch))" '
     $2 == "ahead" || $2 == "diverged" { obstacle = $1 " has writes that the promoted node lacks" }
     $2 == "master" { obstacle = $1 " may be accepting writes" }
@@ -247,9 +260,9 @@ early_obstacle() {
     $2 == "linked" { linked = 1 }
     $2 != "silent" { replied[$1] }
     END {
-      for (n = split(connected, node); n > 0; n--) if (node[n] != new && !(node[n] in replied)) obstacle = "a replica is out of reach: " node[n]
+      for (n = split(connected, node, " "); n > 0; n--) if (node[n] != new && !(node[n] in replied)) obstacle = "a replica is out of reach: " node[n]
       if (!(old in replied) && linked && flags !~ /s_down/) obstacle = old " does not reply, but still has replicas"
-      if (peers == "" || split(peers, node) + 1 < majority + 0) obstacle = "too few other sentinels are up"
+      if (peers == "" || split(peers, node, " ") + 1 < majority + 0) obstacle = "too few other sentinels are up"
       if (!leads) obstacle = "the sentinel does not lead the failover"
       print (script == "" ? obstacle : "the sentinel has a " script)
     }'

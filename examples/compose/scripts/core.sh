@@ -112,6 +112,9 @@ name_of() {
 # is_spare NAME: succeeds if redis_names lists this node beyond the REPLICAS that are configured. A platform may redefine it.
 is_spare() { false; }
 
+# hook_is_only_script: succeeds if the platform knows that the sentinels have no notification script of the user's.
+hook_is_only_script() { false; }
+
 NEWLINE='
 '
 conf_lines=''

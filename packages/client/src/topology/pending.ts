@@ -18,8 +18,8 @@ export const PENDING_MS = 600_000
 /** A leader tells the other sentinels of a promotion within a tick of its timer, whatever it tells this client. */
 const DISPUTED_MS = 1000
 
-/** Within this time of the choice, the other sentinels' failover hooks complete a promotion that its leader has forgotten. */
-const STANDBY_MS = 2500
+/** Within this time of the choice, a failover hook may announce a promotion that its leader has forgotten. */
+const HOOK_MS = 2500
 
 /** An answer that arrives this soon after a choice may have been given before it. */
 const OVERTAKEN_MS = 500
@@ -52,7 +52,7 @@ const reportsResult = ({ epoch }: PendingPromotion, observation: Observation): b
 const disputeEndsAt = (promotion: PendingPromotion, observation: Observation, now: number): number => {
   if (reportsResult(promotion, observation)) return now + DISPUTED_MS
   // The hook pauses a live master. One that was down can return, and accept writes that the promotion then discards.
-  return promotion.wasMasterDown && observation.type !== 'failover-ended' ? promotion.since + STANDBY_MS : now
+  return promotion.wasMasterDown && observation.type !== 'failover-ended' ? promotion.since + HOOK_MS : now
 }
 
 /** The sentinel that an observation shows not to pursue this promotion, if there is one. */

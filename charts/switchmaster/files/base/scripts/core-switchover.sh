@@ -375,15 +375,17 @@ complete_switchover() {
   pause_lasts 0 || switch_pause_lapsed=yes
   move_obstacle='no sentinel has announced it'
   for name in "$switch_sentinel" $(sentinel_names); do ! read_view "$name" || break; done
+  # The hook may not reach a terminating pod, so a pod does not wait for it unless the user has a script too.
+  if [ "$view_script" = notification-script ] && hook_is_only_script; then view_script=''; fi
   case $view_master/$(($(date +%s) - switch_step_began > 3)) in
     # The leader has failed. Any later failover has at least this epoch.
     "$old_master/1") view_script='' view_own_epoch=$((view_own_epoch > view_epoch ? view_own_epoch : view_epoch + 1)) ;;
-    # Only the hook knows whether a user's script needs the leader's own announcement.
+    # A user's script needs the leader's own announcement, and the hook knows whether there is one.
     "$old_master/0") [ -z "$view_script" ] || return 1 ;;
   esac
   if complete_move; then
     move_obstacle='the old master did not confirm its demotion'
-    [ "$move_old_state" = follows ]
+    [ -n "$move_is_demoted" ]
   else
     # The hook may have demoted it before the next failover began.
     is_replica ask_old_master && [ "$view_master" != "$old_master" ] && drain_clients ask_old_master

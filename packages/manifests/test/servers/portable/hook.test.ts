@@ -92,11 +92,11 @@ test("a repeated or late run changes nothing, and the user's script gets the eve
   const next = await successorOf(cluster, old)
   await cluster.waitHealthy({ hurry: true })
   await cluster.command(next, 'CONFIG', 'RESETSTAT')
-  const reasons = { '+elected-leader': 'is no longer the master', '+selected-slave': 'is no longer in progress' }
+  const reasons = { '+elected-leader': /is no longer the master/, '+selected-slave': /^$/, '+switch-master': /^$/ }
   for (const [channel, reason] of Object.entries(reasons)) {
     const { payload } = cluster.events.first(published(channel)) as SentinelEvent
     expect(await runHook(cluster, leader, channel, payload)).toEqual({
-      stdout: expect.stringContaining(reason),
+      stdout: expect.stringMatching(reason),
       stderr: '',
     })
   }

@@ -67,37 +67,4 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
       'port 1',
     ])
   })
-
-  test.each([
-    ['OK role:master master_replid:h master_repl_offset:99', 'paused'],
-    ['OK role:master master_replid:h master_repl_offset:100', 'ahead'],
-    ['NOPERM role:master master_replid:h master_repl_offset:99', 'master'],
-    ['OK role:master master_replid:other master_repl_offset:5', 'master'],
-    ['role:slave master_link_status:up master_replid:h master_repl_offset:9', 'linked'],
-    ['role:slave master_link_status:down master_replid:h master_repl_offset:99', 'unlinked'],
-    ['role:slave master_replid:h master_repl_offset:1000', 'ahead'],
-    ['role:slave master_replid:other master_repl_offset:1', 'unrelated'],
-    ['role:slave master_replid:h master_repl_offset:1 master_host:fd00::1 master_port:6379', 'follows'],
-    ['', 'silent'],
-  ])('a node that replies "%s" is %s', (reply, state) => {
-    const input = reply.replaceAll(' ', '\n')
-    expect(
-      shell(command, ['core', 'core-failover'], 'describe_node a | compare_with_promoted fd00::1:6379 "h 100"', {
-        input,
-      }),
-    ).toBe(`a ${state}\n`)
-  })
-
-  test.each([
-    ['old paused,b linked,c silent', true],
-    ['old silent,b unlinked', true],
-    ['b linked', true],
-    ['old silent,b linked', false],
-    ['old ahead,b linked', false],
-    ['old paused,b master', false],
-    ['old unrelated,b linked', false],
-  ])('with %s, nodes are repointed before the announcement: %s', (nodes, isEarly) => {
-    const input = nodes.replaceAll(',', '\n')
-    expect(shell(command, ['core-failover'], 'early_obstacle old', { input }) === '').toBe(isEarly)
-  })
 })

@@ -25,6 +25,10 @@ const caughtUp = (
     { input: info },
   ).trim() === 'yes'
 
+/** Stands for the steps from the verification on, which the hook shares. */
+const MOVE = `sentinel_names() { :; }; read_view() { view_master=$switch_new view_script=; }
+  complete_move() { move_is_demoted=$(ask_old_master MOVE "$new_master"); }`
+
 /** A switchover whose servers do this, in parts of the shell; returns how it ended, and what it told the old master. */
 const handedOver = (command: (typeof SHELLS)[number], servers: string): readonly string[] =>
   shell(
@@ -42,6 +46,7 @@ const handedOver = (command: (typeof SHELLS)[number], servers: string): readonly
     address_of() { echo 10.0.0.10:6379; }
     ask_sentinel() { case $3 in FAILOVER) echo OK ;; *) printf 'ip\\n%s\\nport\\n6379\\nflags\\n%s\\n' "$NAMED" "$FLAGS" ;; esac; }
     FLAGS=master NAMED=10.0.0.10 switch_new_info=
+    ${MOVE}
     ${servers}
     { hand_over; echo "ended with $?"; } 3>&1`,
   )
@@ -97,7 +102,7 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
 
   test('a sentinel that is silent may have heard all the same: the master stays paused until somebody is promoted', () => {
     const told = handedOver(command, 'ask_sentinel() { :; }')
-    expect(told).toEqual(['CLIENT PAUSE 10000 WRITE', 'REPLICAOF 10.0.0.11 6379', 'CONFIG REWRITE', 'ended with 0'])
+    expect(told).toEqual(['CLIENT PAUSE 10000 WRITE', 'MOVE 10.0.0.11:6379', 'ended with 0'])
   })
 
   test('a failover that takes long is waited for under further pauses', () => {
@@ -240,19 +245,18 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
       `MASTER_NAME=mymaster now=100 unanswered=
       date() { echo $now; }; log() { echo "$*"; }; sleep() { :; }
       address_of() { echo 10.0.0.10:6379; }; named_master() { :; }; pick_sentinel() { echo sentinel-0; }
-      previous_failover_is_over() { switch_named=10.0.0.10:6379; }; has_eligible_replica() { :; }; preflight() { :; }; new_master_is_announced() { :; }
+      previous_failover_is_over() { switch_named=10.0.0.10:6379; }; has_eligible_replica() { :; }; preflight() { :; }
       replicas_caught_up() { switch_old_info=; }; connected_replicas() { echo 10.0.0.11:6379; }; continues_history() { :; }
       find_promoted_replica() { switch_new=10.0.0.11:6379 switch_new_info=; }
       ask_old_master() { echo "$1 $2" >&3; [ "$1" = "$unanswered" ] || echo OK; }
-      ask_sentinel() { echo "$3" >&3; echo OK; }; drain_clients() { echo drained; }
+      ask_sentinel() { echo "$3" >&3; echo OK; }
+      ${MOVE}
       ${servers}
       { switch_over redis-0; echo "status $?"; } 3>&1`,
     )
 
-  test('the pause is lifted after the demotion is confirmed, and then the clients are disconnected', () => {
-    expect(switched(':')).toMatch(
-      /^CLIENT PAUSE\nFAILOVER\nCLIENT PAUSE\nREPLICAOF .*\nCONFIG REWRITE\nCLIENT UNPAUSE\ndrained\nswitched over.*\nstatus 0/,
-    )
+  test('the failover is requested and completed under the pause', () => {
+    expect(switched(':')).toMatch(/^CLIENT PAUSE\nFAILOVER\nCLIENT PAUSE\nMOVE .*\nswitched over.*\nstatus 0/)
   })
 
   test.each([
@@ -292,9 +296,20 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
   })
 
   test('a master that does not confirm its demotion is paused again, and never unpaused', () => {
-    const told = switched('unanswered=REPLICAOF')
-    expect(told).toMatch(/REPLICAOF .*\nCLIENT PAUSE\n.*did not confirm its demotion.*\nstatus 1/)
+    const told = switched('unanswered=MOVE; sleep() { now=$((now + 1)); }')
+    expect(told).toMatch(/MOVE .*\nCLIENT PAUSE\n.*did not confirm its demotion.*\nstatus 1/s)
     expect(told).not.toContain('UNPAUSE')
+  })
+
+  test.each([
+    ['', 7, '100 7'],
+    ['notification-script', 7, '104 7'],
+    ['notification-script', 0, '104 5'],
+  ])('with the script "%s" and the vote %i, it announces at the time and epoch %s', (script, vote, expected) => {
+    const servers = `sleep() { now=$((now + 1)); }
+      read_view() { view_master=$switch_named view_script=${script} view_epoch=4 view_own_epoch=${vote}; }
+      complete_move() { echo "announced $now $view_own_epoch"; move_is_demoted=yes; }`
+    expect(switched(servers)).toContain(`announced ${expected}`)
   })
 
   test('a master that does not answer any more accepts nothing once another one is promoted', () => {

@@ -1,8 +1,9 @@
 import { appendFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
+import { hookRules } from '../../../../../client/src/cli/doctor/permissions.js'
 import { type LocalNode, published, type SentinelEvent } from '../../../../../e2e/src/index.js'
-import { failOverWithWaitingWrite, logOf, roleOf, SOON, start } from '../cluster.js'
+import { failOverWithWaitingWrite, logOf, roleOf, SOON, start, successorOf } from '../cluster.js'
 
 const SENTINEL_USER =
   'sentinel on >secret &* +multi +slaveof +ping +exec +subscribe +config|rewrite +role +publish +info +client|setname +client|kill +script|kill'
@@ -15,7 +16,7 @@ const withUser = (grants: string) =>
   })
 
 test("the documented grants are enough, beside another master's password", async () => {
-  await using cluster = await withUser('+client|pause +client|unpause +client|list +pubsub|numsub')
+  await using cluster = await withUser(hookRules('nodes').join(' '))
   await using other = await start({
     hooks: false,
     masterName: 'x',
@@ -57,12 +58,12 @@ test('a master accepts writes again if no replica is promoted', async () => {
   await using cluster = await start({ config: { 'min-replicas-to-write': '0' } })
   for (const replica of cluster.replicas) await cluster.pause(replica)
   await cluster.failover()
-  await expect.poll(() => logOf(cluster.sentinels), SOON).toContain('has not been promoted yet')
+  await expect.poll(() => logOf(cluster.sentinels), SOON).toContain('has not been promoted')
   expect(await cluster.command(cluster.master, 'INFO', 'commandstats')).toContain('client|pause')
   expect(await cluster.command(cluster.master, 'SET', 'key', 1)).toBe('OK')
 })
 
-test('a new master that dies before its announcement is replaced', async () => {
+test('a new master that dies right after the repointing is replaced', async () => {
   await using cluster = await start({ downAfterMs: 4000 })
   const old = cluster.master
   await failOverWithWaitingWrite(cluster)
@@ -70,7 +71,6 @@ test('a new master that dies before its announcement is replaced', async () => {
   const { payload } = cluster.events.first(published('+selected-slave')) as SentinelEvent
   await cluster.killWithScripts(cluster.nodes.find(({ port }) => payload.includes(`:${port} `)) as LocalNode)
   await expect.poll(async () => cluster.command(await cluster.findMaster(), 'SET', 'key', 1), SOON).toBe('OK')
-  expect(await logOf(cluster.sentinels)).toContain('completing its failover')
 })
 
 test('after a power loss the replicas wait for the master, which converts its files for a new setting', async () => {
@@ -104,9 +104,13 @@ test('a master does not yield to a replica that was disconnected before its last
   await expect.poll(() => cluster.command(master, 'GET', 'key'), SOON).toBe('only here')
 })
 
-test('a demoted master that is the only replica is unpaused at once, so that it replicates', async () => {
+test('a demoted master that is the only replica refuses no write, and replicates', async () => {
   await using cluster = await start({ replicas: 1 })
-  expect(await (await failOverWithWaitingWrite(cluster)).write).toMatch(/READONLY/)
+  const old = cluster.master
+  expect(await (await failOverWithWaitingWrite(cluster)).write).toMatch(/Connection is closed/)
+  const next = await successorOf(cluster, old)
+  await expect.poll(() => cluster.command(next, 'SET', 'key', 'new'), SOON).toBe('OK')
+  await expect.poll(() => cluster.command(old, 'GET', 'key'), SOON).toBe('new')
 })
 
 test('the sentinels keep a link without pings open, and without them it needs only partial resyncs', async () => {
