@@ -144,7 +144,7 @@ redis_names() {
   done
 }
 
-hook_is_only_script() { ! grep -qsi '^[^#]*notification-script' "$CONFIG_DIR"/sentinel*.conf; }
+hook_is_only_script() { ! grep -qsi '^[^#]*notification-script' "$CONFIG_DIR/sentinel.conf"; }
 
 # is_spare NAME: succeeds for a redis pod beyond the configured number.
 is_spare() {
