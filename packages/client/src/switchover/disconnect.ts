@@ -5,38 +5,22 @@ import { isLabeled } from '../connection/label.js'
 import { HANDOVER_CHANNEL } from '../pubsub/channels.js'
 import type { WritePause } from './write-pause.js'
 
-/** What a former client's connection is doing. Those that begin with `own` have this client's label, and leave by themselves. */
-type Kind =
-  /** It is closed at once, because a replica refuses a new write even while it is paused. */
-  | 'idle'
-  /** It may belong to a Switchmaster client without a label that is withdrawing a write, and gets {@link GRACE_MS}. */
-  | 'busy'
-  /** A replica would run its paused script or message, so the pause lasts for up to {@link HOLD_MS}. */
-  | 'own-script'
-  /** Its paused write is refused when the pause ends, and retried. Closing it would make the outcome unknown. */
-  | 'own-write'
-  | 'own-idle'
-  | 'own-subscriber'
-  | 'subscriber'
-  /** A subscriber that has a backlog, or may be in a handover. */
-  | 'reading'
-
-const OTHERS: readonly Kind[] = ['idle', 'busy']
-const OWN: readonly Kind[] = ['own-script', 'own-write', 'own-idle']
-
-const GRACE_MS = 100
-const HOLD_MS = 1000
-
 /**
- * When each kind is closed after the pause. ioredis reconnects within 250 ms, and its publishers then send all that has waited.
- * A subscriber that reconnected at the same time would miss that.
+ * For how long after the pause each kind of connection stays open.
+ *
+ * - `own` has this client's label, and leaves by itself. Its paused write is refused and retried; closing it would lose the outcome.
+ * - `subscriber` waits for the messages that ioredis' publishers send when they have reconnected, which takes up to 250 ms.
+ * - `reading` is a subscriber that has the label or a backlog, or may be in a handover.
  */
-const LIMITS: ReadonlyArray<readonly [number, readonly Kind[]]> = [
-  [0, OTHERS],
-  [300, ['subscriber']],
-  [5000, [...OWN, 'own-subscriber']],
-  [15_000, ['reading']],
-]
+const STAY_MS = { writer: 0, subscriber: 300, own: 5000, reading: 15_000 } as const
+type Kind = keyof typeof STAY_MS
+
+/** The time in which a Switchmaster client without the label withdraws its paused writes. */
+const GRACE_MS = 100
+
+/** A replica would run a paused script or message, so the pause waits for this long for a client with the label to withdraw it. */
+const SCRIPT_MS = 1000
+const PAUSED_SCRIPT = / flags=\w*b.* cmd=(?:eval|evalsha|fcall|exec|s?publish) /
 
 /** The server scans all connections for each CLIENT KILL, so closing 10,000 by their IDs takes a second. */
 const MOST_KILLS = 500
@@ -49,134 +33,13 @@ const NO_CLIENT = / flags=\w*[MS]| name=sentinel-\w+-(?:cmd|pubsub) | argv-mem=1
 
 const idOf = (line: string): number => Number.parseInt(line.slice('id='.length), 10)
 
-/** CLIENT LIST names no channels. A handover adds one to the application's subscriptions, with its last command. */
-const resemblesHandover = (line: string): boolean =>
-  line.includes(' cmd=subscribe ') &&
-  [...line.matchAll(/ [ps]?sub=(\d+)/g)].reduce((sum, [, n]) => sum + Number(n), 0) > 1
-
-/** `handovers` is the number of handovers among which this connection could be. */
-const kindOf = (line: string, handovers: number): Kind => {
+const kindOf = (line: string, isWritable: boolean, hasHandovers: boolean): Kind => {
   // A RESP3 subscriber can send other commands too.
-  if (/ flags=\w*P.* cmd=(?:[ps]?(?:un)?subscribe|ping) /.test(line)) {
-    if (!line.includes(' omem=0 ') || (handovers > 0 && resemblesHandover(line))) return 'reading'
-    return isLabeled(line) ? 'own-subscriber' : 'subscriber'
-  }
-  if (!isLabeled(line)) return / flags=\w*[bP]| cmd=(?:NULL|auth|hello|info|role) /.test(line) ? 'busy' : 'idle'
-  if (!/ flags=\w*b/.test(line)) return 'own-idle'
-  return / cmd=(?:eval|evalsha|fcall|exec|s?publish) /.test(line) ? 'own-script' : 'own-write'
-}
-
-type OldMaster = Pick<WritePause, 'tell' | 'abandon'>
-
-class Drain {
-  readonly refusals = new Set<string>()
-  readonly #node: OldMaster
-  readonly #clock: Clock
-  #clients: ReadonlyArray<{ readonly id: number; readonly kind: Kind }> = []
-  /** Connections from this ID on have chosen a replica. The link to the new master has got its ID at the demotion. */
-  #cutoff = Infinity
-
-  constructor(node: OldMaster, clock: Clock) {
-    this.#node = node
-    this.#clock = clock
-  }
-
-  async run(deadline: number, onUnpaused: () => void): Promise<void> {
-    const info = await this.#replicaInfo()
-    if (!info) return
-    this.#node.abandon()
-    const isReleased = await this.#releasePublishers(info.includes('_read_only:0'))
-    // Another failover may have promoted the node meanwhile.
-    if (!(await this.#replicaInfo())) return
-    if (!isReleased) await this.#ask(KILL_NORMAL, KILL_SUBSCRIBERS)
-    if (await this.#ask(['CLIENT', 'UNPAUSE'])) onUnpaused()
-    if (isReleased) await this.#releaseSubscribers(deadline)
-  }
-
-  /** Afterwards, the end of the pause fails no write. Returns `false` if a command was refused. */
-  async #releasePublishers(isWritable: boolean): Promise<boolean> {
-    const clock = this.#clock
-    const startedAt = clock.now()
-    if (!(await this.#list())) return sleep(clock, GRACE_MS).then(() => false)
-    const spares = !isWritable && this.#ids(OTHERS).length <= MOST_KILLS
-    // A replica executes PUBLISH, and a publisher that lost the reply would send its message again.
-    if (this.#has(OTHERS)) await this.#ask(['CLIENT', 'PAUSE', String(1.5 * HOLD_MS), 'WRITE'])
-    if (this.#has(['busy'])) {
-      if (spares && !(await this.#kill(['idle']))) return false
-      await sleep(clock, Math.max(0, startedAt + GRACE_MS - clock.now()))
-      if (!(await this.#list())) return false
-    }
-    for (;;) {
-      if (spares && !(await this.#kill(OTHERS))) return false
-      if (!this.#has(spares ? ['own-script'] : ['own-script', 'own-write']) || clock.now() >= startedAt + HOLD_MS) break
-      await sleep(clock, 50)
-      if (!(await this.#list())) return false
-    }
-    const all = [...OTHERS, ...OWN]
-    return spares || !this.#has(all) || (!!(await this.#ask(KILL_NORMAL)) && (await this.#list()) && this.#kill(all))
-  }
-
-  /** They get their messages through replication while they stay. */
-  async #releaseSubscribers(deadline: number): Promise<void> {
-    const clock = this.#clock
-    for (const startedAt = clock.now(); ; ) {
-      const [count] = (await this.#ask(['PUBSUB', 'NUMSUB', HANDOVER_CHANNEL])) ?? []
-      const handovers = Array.isArray(count) ? Number(count[1]) : undefined
-      if (this.#clients.length === 0 && !handovers) return
-      // A node that is master again has new publishers, and its next handover must not be told that they are gone.
-      if (!(await this.#list(handovers ?? Infinity)) || !(await this.#replicaInfo())) return
-      const elapsedMs = clock.now() < deadline ? clock.now() - startedAt : Infinity
-      const due = LIMITS.flatMap(([ms, kinds]) => (elapsedMs >= ms ? kinds : []))
-      if (!(await this.#kill(due))) return
-      if (handovers !== 0 && !this.#has(OWN)) await this.#ask(['PUBLISH', HANDOVER_CHANNEL, ''])
-      if (due.includes('reading')) return
-      await sleep(clock, elapsedMs < 1000 ? 50 : 250)
-    }
-  }
-
-  async #list(handovers = 0): Promise<boolean> {
-    const lines = String(await this.#ask(['CLIENT', 'LIST'])).match(/^id=.*/gm)
-    if (!lines) return false
-    const link = lines.find((line) => / flags=\w*M/.test(line))
-    const end = link ? idOf(link) : lines.reduce((last, line) => Math.max(last, idOf(line)), 0) + 1
-    this.#cutoff = Math.min(this.#cutoff, end)
-    // From Redis 7.0, the shard channel of its marker confirms a handover.
-    const known = lines.filter(
-      (line) => isLabeled(line) && resemblesHandover(line) && !line.includes(' ssub=0 '),
-    ).length
-    this.#clients = lines
-      .filter((line) => idOf(line) < this.#cutoff && !NO_CLIENT.test(line))
-      .map((line) => ({ id: idOf(line), kind: kindOf(line, isLabeled(line) ? handovers : handovers - known) }))
-    return true
-  }
-
-  #ids(kinds: readonly Kind[]): number[] {
-    return this.#clients.filter(({ kind }) => kinds.includes(kind)).map(({ id }) => id)
-  }
-
-  #has(kinds: readonly Kind[]): boolean {
-    return this.#ids(kinds).length > 0
-  }
-
-  async #kill(kinds: readonly Kind[]): Promise<boolean> {
-    const commands = this.#ids(kinds).map((id) => ['CLIENT', 'KILL', 'ID', String(id)])
-    while (commands.length > 0) if (!(await this.#ask(...commands.splice(0, MOST_KILLS)))) return false
-    return true
-  }
-
-  async #replicaInfo(): Promise<string | undefined> {
-    const info = String(await this.#ask(['INFO', 'replication']))
-    return info.includes('role:slave') ? info : undefined
-  }
-
-  /** Resolves with `undefined` after a refusal. It asks twice, because the failover hook can close this connection. */
-  async #ask(...commands: string[][]): Promise<unknown[] | undefined> {
-    const replies = await this.#node.tell(commands).catch(() => this.#node.tell(commands))
-    const error = replies.find((reply) => reply instanceof Error)
-    if (!error) return replies
-    this.refusals.add(`the old master refused ${commands[0]?.slice(0, 2).join(' ')}: ${error.message}`)
-    return undefined
-  }
+  const onlyListens = / flags=\w*P.* cmd=(?:[ps]?(?:un)?subscribe|ping) /.test(line)
+  if (!onlyListens) return isLabeled(line) && !isWritable ? 'own' : 'writer'
+  // A handover adds a channel to the application's subscriptions.
+  const mayHandOver = hasHandovers && !/ sub=0 | sub=1 psub=0 (?:ssub=0 )?multi=/.test(line)
+  return isLabeled(line) || !line.includes(' omem=0 ') || mayHandOver ? 'reading' : 'subscriber'
 }
 
 /**
@@ -184,14 +47,72 @@ class Drain {
  * longer than until `deadline`. Resolves with a sentence for each refused command, and rejects if the node stops replying.
  */
 export const drainClients = async (
-  pause: OldMaster,
+  pause: Pick<WritePause, 'tell' | 'abandon'>,
   clock: Clock,
   deadline: number,
   onUnpaused: () => void = () => {},
 ): Promise<string[]> => {
-  const drain = new Drain(pause, clock)
-  await drain.run(deadline, onUnpaused)
-  return [...drain.refusals]
+  const startedAt = clock.now()
+  const refusals = new Set<string>()
+  const ask = async (...commands: string[][]): Promise<unknown[] | undefined> => {
+    // The failover hook closes this connection too when it takes the same steps.
+    const replies = await pause.tell(commands).catch(() => pause.tell(commands))
+    const error = replies.find((reply) => reply instanceof Error)
+    if (error) refusals.add(`the old master refused ${commands[0]?.slice(0, 2).join(' ')}: ${error.message}`)
+    return error ? undefined : replies
+  }
+  let info = ''
+  // Another failover may promote the node at any time.
+  const isReplica = async (): Promise<boolean> => {
+    info = String(await ask(['INFO', 'replication']))
+    return info.includes('role:slave')
+  }
+  let clients: string[] = []
+  let cutoff = Infinity
+  let handovers: number | undefined = 0
+  const list = async (): Promise<boolean> => {
+    const lines: string[] = String(await ask(['CLIENT', 'LIST'])).match(/^id=.*/gm) ?? []
+    // The link to the new master has got its ID at the demotion, so later connections have chosen a replica.
+    const last = lines.find((line) => / flags=\w*M/.test(line)) ?? lines.at(-1)
+    if (last) cutoff = Math.min(cutoff, idOf(last))
+    clients = lines.filter((line) => idOf(line) <= cutoff && !NO_CLIENT.test(line))
+    return last !== undefined
+  }
+  const kind = (line: string): Kind => kindOf(line, info.includes('_read_only:0'), handovers !== 0)
+  const all = (wanted: Kind): string[] => clients.filter((line) => kind(line) === wanted)
+  const kill = async (lines: readonly string[]): Promise<boolean> => {
+    const commands = lines.map((line) => ['CLIENT', 'KILL', 'ID', String(idOf(line))])
+    while (commands.length > 0) if (!(await ask(...commands.splice(0, MOST_KILLS)))) return false
+    return true
+  }
+  const releaseWriters = async (): Promise<boolean> => {
+    if (all('writer').length === 0) return true
+    // A replica executes PUBLISH, and a publisher that lost the reply would send its message again.
+    await ask(['CLIENT', 'PAUSE', '3000', 'WRITE'])
+    await sleep(clock, Math.max(0, startedAt + GRACE_MS - clock.now()))
+    if (!(await list())) return false
+    if (all('own').length === 0 && all('writer').length > MOST_KILLS) await ask(KILL_NORMAL)
+    return kill(all('writer'))
+  }
+
+  if (!(await isReplica())) return [...refusals]
+  pause.abandon()
+  if (!((await list()) && (await releaseWriters())) && (await isReplica())) await ask(KILL_NORMAL, KILL_SUBSCRIBERS)
+  while (all('own').some((line) => PAUSED_SCRIPT.test(line)) && clock.now() < startedAt + SCRIPT_MS)
+    await sleep(clock, 50).then(list)
+  if ((await isReplica()) && (await ask(['CLIENT', 'UNPAUSE']))) onUnpaused()
+
+  for (const unpausedAt = clock.now(); ; await sleep(clock, 100)) {
+    const [count] = (await ask(['PUBSUB', 'NUMSUB', HANDOVER_CHANNEL])) ?? []
+    handovers = Array.isArray(count) ? Number(count[1]) : undefined
+    if ((clients.length === 0 && !handovers) || !(await list()) || !(await isReplica())) break
+    const elapsedMs = clock.now() < deadline ? clock.now() - unpausedAt : Infinity
+    if (!(await kill(clients.filter((line) => elapsedMs >= STAY_MS[kind(line)])))) break
+    // This tells the subscribers that the publishers are gone.
+    if (handovers !== 0 && all('own').length === 0) await ask(['PUBLISH', HANDOVER_CHANNEL, ''])
+    if (elapsedMs >= STAY_MS.reading) break
+  }
+  return [...refusals]
 }
 
 /**

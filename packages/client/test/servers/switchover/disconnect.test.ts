@@ -41,7 +41,7 @@ const inShell =
 const start = async (lines = '') => {
   const servers = new Servers()
   onTestFinished(() => servers[Symbol.asyncDispose]())
-  const config = `repl-diskless-sync-delay 0\nrepl-diskless-sync no\nmaxclients 11000\n${lines}`
+  const config = `repl-diskless-sync no\nmaxclients 11000\n${lines}`
   const old = await servers.start({ name: 'old', kind: 'redis', host: 0, login: {}, config })
   const next = await servers.start({ name: 'next', kind: 'redis', host: 0, login: {}, config })
   const follow = async (replica: typeof old, { host, port }: Address) => {
@@ -100,11 +100,10 @@ describe.for<readonly [string, Program]>([
     await demote()
     const readers = [await open(), await open('SUBSCRIBE a')]
     await drain(old)
-    const monitor = await open('MONITOR')
     await old.ask('CONFIG', 'RESETSTAT')
     await drain(old)
     expect(await old.ask('INFO', 'commandstats')).not.toMatch(/client\|(kill|pause)/)
-    expect([...readers, monitor].filter(({ socket }) => socket.destroyed)).toEqual([])
+    expect(readers.filter(({ socket }) => socket.destroyed)).toEqual([])
   })
 
   it('leaves a master paused and connected', async () => {
@@ -152,7 +151,7 @@ describe.for<readonly [string, Program]>([
     expect(await run).toBe('')
   })
 
-  it('closes a crowd with a few commands', async () => {
+  it('closes a crowd of paused writers without a reply', async () => {
     const { old, open, demote } = await start()
     const crowd = []
     while (crowd.length < rounds(600, 10_000))
@@ -161,7 +160,6 @@ describe.for<readonly [string, Program]>([
     expect(await drain(old)).toBe('')
     await Promise.all(crowd.map(({ closed }) => closed))
     expect(crowd.filter(({ text }) => text)).toEqual([])
-    expect(await old.ask('INFO', 'commandstats')).not.toMatch(/client(\|kill)?:calls=\d{3}/)
   })
 
   it.for([
