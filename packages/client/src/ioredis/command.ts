@@ -357,13 +357,9 @@ export class Command implements Sendable {
   private markSettled(): boolean {
     if (this.isSettled) return false
     this.isSettled = true
-    this.stopTimeout()
-    return true
-  }
-
-  stopTimeout(): void {
     if (this.timeout) timeouts.cancel(this.timeout)
     this._clearTimers()
+    return true
   }
 }
 
@@ -382,9 +378,6 @@ const hasBuffer = (reply: unknown): boolean => {
 
 /** A command that ioredis has built has the members of ours that ioredis declares, and can take the others. */
 export const inside = (command: Sendable): Command => command as Command
-
-/** Ends `commandTimeout` for a command whose reply has arrived, and is passed on later. */
-export const stopTimeout = (command: Sendable): void => Command.prototype.stopTimeout.call(command)
 
 /**
  * Replaces the caller's Buffers with copies, because a connected ioredis lets the caller refill them after the call. The copies

@@ -1,15 +1,17 @@
 import { channel } from 'node:diagnostics_channel'
-import { type Address, sameAddress } from '../base/address.js'
+import { type Address, formatAddress, sameAddress } from '../base/address.js'
 import { type Clock, nextTick, timeOfDay } from '../base/clock.js'
 import type { TopologyConnector } from '../connection/connector.js'
 import type { Adapter } from '../ioredis/adapter.js'
+import { isStaleMaster, watchStaleMaster } from './stale-master.js'
 
 /**
  * Why a subscriber may have missed messages.
  *
  * - `disconnected`: its connection has ended, for example in a crash.
- * - `not-replicated`: the old master did not follow the new one in time, or needed a full resync.
- * - `not-permitted`: its Redis user lacks a permission for the handover.
+ * - `not-replicated`: the old master did not follow the new one in time, or needed a full resync. A replaced master
+ *   that could still have publishers is reported once more when it has been demoted.
+ * - `not-permitted`: its Redis user lacks a permission for the handover, or for a subscription on the new master.
  * - `too-slow`: the handover ran out of time or memory.
  * - `notifications`: all published messages have arrived, but keyspace notifications cannot be handed over.
  */
@@ -50,8 +52,10 @@ export class GapReporter {
   /** The subscriber has every message that its node had sent by this time. */
   #caughtUpAt = 0
   #lastRead = { at: 0, idleMs: 0 }
-  #open: { readonly since: number; readonly node: Address | undefined; reason?: GapReason } | undefined
+  #open: { since: number; readonly node: Address | undefined; reason?: GapReason } | undefined
   #cancelReport = (): void => {}
+  /** The replaced masters that may still have publishers, by address. */
+  readonly #watched = new Map<string, AbortController>()
 
   constructor(parts: GapParts) {
     this.#parts = parts
@@ -60,6 +64,12 @@ export class GapReporter {
   /** The client asks for its first subscription. */
   subscribing(): void {
     this.#caughtUpAt = this.#parts.clock.now()
+  }
+
+  /** The server has confirmed the subscriptions. Publishers may still be on the master of an earlier failover. */
+  subscribed(): void {
+    const { watch } = this.#parts.connector
+    if (!watch.isFailingOver) for (const node of watch.replicas.filter(isStaleMaster)) this.#watch(node)
   }
 
   /** Bytes have arrived. They may be old if the subscriber is behind, but a process with a backlog is never idle. */
@@ -79,30 +89,56 @@ export class GapReporter {
     if (this.#open && (this.#open.reason ?? 'notifications') === 'notifications') this.#open.reason = reason
   }
 
-  /** The subscriber gets the messages of the current master again. */
-  resumed(): void {
+  /** The subscriber gets the messages of the current master again. It may have left a demoted one ahead of its publishers. */
+  resumed(mayLeavePublishers = false): void {
     this.#cancelReport()
-    if (this.#open?.reason !== 'not-permitted') this.#report()
+    if (!mayLeavePublishers && this.#open?.reason !== 'not-permitted') this.#report()
     else this.#cancelReport = this.#parts.clock.after(PUBLISHERS_MS, () => this.#report())
   }
 
   ended(): void {
     this.#cancelReport()
+    for (const watching of this.#watched.values()) watching.abort()
+  }
+
+  /** Reports another gap for what is published from now on, on a node that has been replaced and is still a master. */
+  #watch(node: Address): void {
+    const { redis, connector, clock } = this.#parts
+    const key = formatAddress(node)
+    if (this.#watched.has(key) || !connector.isForMaster || sameAddress(node, connector.watch.master)) return
+    const [since, watching] = [clock.now(), new AbortController()]
+    const report = (): void => {
+      if (this.#open) {
+        this.#open.since = Math.min(this.#open.since, since)
+        this.missed('not-replicated')
+      } else if (redis.isSubscriber && !watching.signal.aborted) this.#emit('not-replicated', since)
+    }
+    this.#watched.set(key, watching)
+    const forget = (): void => void this.#watched.delete(key)
+    watchStaleMaster(this.#parts, node, watching.signal, report).then(forget, forget)
   }
 
   #report(): void {
-    const { redis, connector, clock } = this.#parts
-    const { watch, target, access } = connector
+    const { watch, target } = this.#parts.connector
     const gap = this.#open
     this.#open = undefined
     if (!gap?.reason) return
     // In a partition, the old master goes on sending while others already publish on the new one.
     const hasMoved = target !== undefined && !sameAddress(target, gap.node)
     const promotedAt = hasMoved ? watch.facts.masterSince({ address: target, epoch: watch.topology.epoch }) : Infinity
+    this.#emit(gap.reason, Math.min(gap.since, promotedAt))
+    if (gap.reason === 'notifications') return
+    if (gap.node) this.#watch(gap.node)
+    this.subscribed()
+  }
+
+  #emit(reason: GapReason, since: number): void {
+    const { redis, connector, clock } = this.#parts
+    const { watch, access } = connector
     const until = timeOfDay()
-    const lastedMs = clock.now() - Math.min(gap.since, promotedAt) + watch.withLatency(MARGIN_MS)
+    const lastedMs = clock.now() - since + watch.withLatency(MARGIN_MS)
     const { masterName } = access.settings
-    const event: MessageGapEvent = { masterName, reason: gap.reason, since: Math.floor(until - lastedMs), until }
+    const event: MessageGapEvent = { masterName, reason, since: Math.floor(until - lastedMs), until }
     nextTick(() => {
       gaps.publish(event)
       redis.emit('message-gap', event)

@@ -8,19 +8,20 @@ import { specOf } from '../commands/spec.js'
 import type { TopologyConnector } from '../connection/connector.js'
 import { internalCommand } from '../delivery/history.js'
 import type { Adapter } from '../ioredis/adapter.js'
-import { ownCommand, type Sendable, stopTimeout } from '../ioredis/command.js'
+import { ownCommand, type Sendable } from '../ioredis/command.js'
 import type { Message } from '../ioredis/input.js'
-import { delayReply } from '../ioredis/results.js'
+import { delayReply, isReplyError, onResult } from '../ioredis/results.js'
 import type { Send } from '../ioredis/stage.js'
 import { hasInherited } from '../replication/lineage.js'
 import { type ServerDescription, serverOf } from '../server/description.js'
 import { isDenied } from '../server/exchange.js'
 import { parseReplication, type ReplicationInfo } from '../server/replication.js'
 import type { Session } from '../session/session.js'
-import { asksForNotifications, HANDOVER_CHANNEL, isNotification } from './channels.js'
+import { asksForNotifications, HANDOVER_CHANNEL, isMarker, isNotification, mayMatchNotifications } from './channels.js'
 import type { GapReason } from './gap.js'
 import { Merger } from './merger.js'
 import type { OldConnection } from './old-connection.js'
+import { Subscriptions } from './subscriptions.js'
 
 /** The switchovers and the failover hook wait for 15 s, which begin a few seconds later than this. */
 const HANDOVER_MS = 20_000
@@ -30,6 +31,12 @@ const DEMOTION_MS = 3000
 
 /** The time within which they disconnect its publishers. After it, the client changes over anyway, and reports a gap. */
 const DRAIN_MS = 10_000
+
+/** Sentinel demotes an old master after 10 to 20 s. One that it has not demoted after this time is no longer read. */
+const DIVERGED_MS = 60_000
+
+/** The application's commands wait no longer than this for an old master that sends nothing. */
+const SILENCE_MS = 250
 
 const POLL_MS = 50
 
@@ -42,6 +49,16 @@ export interface HandoverParts {
   readonly session: Session
   readonly clock: Clock
 }
+
+export interface HandoverListener {
+  /** The application gets the new master's messages directly from now on. */
+  changedOver(gap: GapReason | undefined): void
+  /** The old connection is closed. */
+  ended(): void
+}
+
+const reasonFor = (error: unknown): GapReason =>
+  error instanceof Error && isDenied(error) ? 'not-permitted' : 'disconnected'
 
 /**
  * Whether the old master passes on everything that is published on the next one. It `follows` after a partial resync, which
@@ -56,40 +73,48 @@ const relayOf = (old: ReplicationInfo, next: ReplicationInfo): 'follows' | 'may-
 /**
  * Moves one subscriber to the next master without a gap. Redis replicates PUBLISH, so the old connection still gets every
  * message once its node follows the new master, and also those of publishers that have not moved yet. The client
- * reconnects as usual, but delivers from the old connection until a marker has arrived on both.
+ * reconnects as usual, but delivers from the old connection until a marker has arrived on both. If the old master stays
+ * a master, as on plain servers, the two have different messages, and the client delivers from both.
  */
 export class Handover {
   readonly #parts: HandoverParts
   readonly #old: OldConnection
   readonly #from: ServerDescription
-  readonly #onEnd: (gap: GapReason | undefined) => void
+  readonly #listener: HandoverListener
+  readonly #subscriptions: Subscriptions
   readonly #marker = `${HANDOVER_CHANNEL}:${randomUUID()}`
   readonly #merger = new Merger(this.#marker)
   /** Its reason is the {@link GapReason}. */
   readonly #failure = new AbortController()
   readonly #resubscribed = Promise.withResolvers<void>()
   readonly #merged = Promise.withResolvers<void>()
-  readonly #ended = Promise.withResolvers<void>()
   #next: ServerDescription | undefined
   #hasEnded = false
   /** Whether the old connection has delivered what it was sent before the handover. */
   #hasCaughtUp = false
   #hasNotifications: boolean
+  /** Whether the application was told of a subscription that the old master had not confirmed. */
+  #hasSubscribedLate = false
   /** Whether both connections can have received the same message. */
   #mayOverlap = true
-  /** Resolves when the application's last change of its subscriptions has taken effect. */
-  #lastChange: Promise<void> = Promise.resolve()
+  /** Once the masters have diverged: the old one's messages that could be replicated copies, and all that came after them. */
+  #unverified: Array<{ readonly message: Message; readonly isOld: boolean }> | undefined
   /** The commands that wait while the client's connection has the marker's subscription. */
   #held: Array<readonly [Context, () => unknown]> | undefined
 
-  constructor(parts: HandoverParts, old: OldConnection, from: ServerDescription, onEnd: (gap?: GapReason) => void) {
+  constructor(parts: HandoverParts, old: OldConnection, from: ServerDescription, listener: HandoverListener) {
     this.#parts = parts
     this.#old = old
     this.#from = from
-    this.#onEnd = onEnd
-    this.#hasNotifications = parts.redis.subscriptions.some(({ args }) => args.some(asksForNotifications))
+    this.#listener = listener
+    this.#subscriptions = new Subscriptions(parts.redis.subscriptions)
+    this.#hasNotifications = parts.redis.subscriptions.some(asksForNotifications)
     void old.ended.then((reason) => this.#merger.state === 'complete' || this.#failure.abort(reason))
     void this.#run()
+  }
+
+  get hasDiverged(): boolean {
+    return this.#unverified !== undefined
   }
 
   /** The client has all its subscriptions on the next master. */
@@ -103,7 +128,9 @@ export class Handover {
     if (isNotification(message)) {
       this.#hasNotifications = true
       this.#parts.redis.emitMessage(message)
-    } else this.#merger.fromNew(message)
+    } else if (!this.#unverified) this.#merger.fromNew(message)
+    else if (this.#unverified.length > 0) this.#unverified.push({ message, isOld: false })
+    else this.#emit(message)
     this.#checkMerger()
   }
 
@@ -116,22 +143,29 @@ export class Handover {
     return command.promise
   }
 
+  /** Takes a command that ioredis sends to restore the new connection. A subscription that fails there is a gap. */
+  restore(command: Sendable): void {
+    if (this.#subscriptions.areRestoredBy(command))
+      onResult(command, (error) => isReplyError(error) && this.end(reasonFor(error)))
+  }
+
   /**
-   * Applies a change of the application's subscriptions. A new one is needed on the old connection too. An ended one stays
-   * there, because messages from before its end may still arrive, so its reply waits for the end of the handover. So does
-   * that of PING, by which an application makes sure that it has all earlier messages.
+   * Applies a command of the application. A new subscription is needed on the old connection too. The replies to changes of
+   * subscriptions and to PING take one round trip there, so that they stay in order and behind that connection's backlog.
    */
   follow(command: Sendable): void {
+    const { connector, clock } = this.#parts
     const { subscription, name } = specOf(command)
+    if (name === 'quit') onResult(command, () => this.end('disconnected'))
     if ((!subscription && name !== 'ping') || command.isOwn) return
-    const { promise: ended } = this.#ended
-    const applied =
-      subscription === 'subscribe' ? Promise.race([this.#old.send([command], { mayBeDenied: true }), ended]) : ended
-    const inOrder = this.#lastChange.then(() => applied)
-    this.#lastChange = inOrder
+    const isNew = subscription === 'subscribe'
+    if (isNew) void this.#old.send([command], { mayBeDenied: true })
     delayReply(command, () => {
-      stopTimeout(command)
-      return inOrder
+      this.#subscriptions.apply(command)
+      if (this.#hasEnded || this.hasDiverged) return undefined
+      return this.#old.flush({ clock, ms: connector.watch.withLatency(SILENCE_MS) }).then((isFlushed) => {
+        this.#hasSubscribedLate ||= isNew && !isFlushed
+      })
     })
   }
 
@@ -141,19 +175,28 @@ export class Handover {
     this.#hasEnded = true
     this.#failure.abort(gap)
     this.#old.socket.destroy()
-    this.#ended.resolve()
-    for (const message of this.#merger.takeRest(this.#mayOverlap)) this.#parts.redis.emitMessage(message)
+    if (!this.#unverified) this.#changeOver(gap ?? (this.#hasNotifications ? 'notifications' : undefined))
+    else for (const { message, isOld } of this.#unverified.splice(0)) if (!isOld) this.#emit(message)
     this.#release()
-    this.#onEnd(gap ?? (this.#hasNotifications ? 'notifications' : undefined))
+    this.#listener.ended()
+  }
+
+  #changeOver(gap: GapReason | undefined): void {
+    for (const message of this.#merger.takeRest(this.#mayOverlap)) this.#emit(message)
+    this.#listener.changedOver(gap)
+  }
+
+  #emit(message: Message): void {
+    if (!isMarker(message) && !this.#subscriptions.hasEnded(message)) this.#parts.redis.emitMessage(message)
   }
 
   async #run(): Promise<void> {
-    const stopTimer = this.#parts.clock.after(HANDOVER_MS, () => this.#failure.abort('too-slow'))
+    const stopTimer = this.#parts.clock.after(HANDOVER_MS, () => this.hasDiverged || this.#failure.abort('too-slow'))
     try {
       await this.#handOver()
       this.end(undefined)
     } catch (error) {
-      this.#failure.abort(error instanceof Error && isDenied(error) ? 'not-permitted' : 'disconnected')
+      this.#failure.abort(reasonFor(error))
       this.#old.socket.destroy()
       await this.#catchUp()
       this.end(this.#failure.signal.reason)
@@ -163,7 +206,6 @@ export class Handover {
   }
 
   async #handOver(): Promise<void> {
-    const { redis } = this.#parts
     void this.#old.send([]).then(() => {
       this.#hasCaughtUp = true
     })
@@ -172,7 +214,7 @@ export class Handover {
     this.#old.listen((message) => {
       const isLateNotification = this.#hasCaughtUp && isNotification(message)
       this.#hasNotifications ||= isLateNotification
-      if (!isLateNotification && this.#merger.fromOld(message)) redis.emitMessage(message)
+      if (!isLateNotification && this.#merger.fromOld(message)) this.#emit(message)
       this.#checkMerger()
     })
     await this.#unlessFailed(this.#resubscribed.promise)
@@ -181,30 +223,64 @@ export class Handover {
     // No pattern matches a shard channel, so no other subscriber sees the marker.
     const shard = this.#from.abilities.hasShardChannels && next.abilities.hasShardChannels ? 's' : ''
     const isListening = this.#old.send([{ name: `${shard}subscribe`, args: [this.#marker] }])
-    await this.#awaitReplication(next.replication)
+    const diverged = await this.#awaitReplication(next.replication)
+    if (diverged) return this.#readBoth(diverged)
+    if (await this.#mayMissNotifications(next)) this.#hasNotifications = true
     await this.#unlessFailed(isListening)
     const isDrained = await this.#awaitDrain()
     await this.#publishMarker(next, shard)
     await this.#unlessFailed(this.#merged.promise)
     if (relayOf(await this.#inspect(), next.replication) !== 'follows') this.#fail('not-replicated')
-    if (!isDrained) this.#fail('too-slow')
+    if (!isDrained || this.#hasSubscribedLate) this.#fail('too-slow')
     this.#failure.signal.throwIfAborted()
   }
 
-  /** Waits until the old master follows the next one. If it does not, its backlog is still read to the end. */
-  async #awaitReplication(next: ReplicationInfo): Promise<void> {
+  /** Waits until the old master follows the next one. If it does not, this reads its backlog, and returns its state. */
+  async #awaitReplication(next: ReplicationInfo): Promise<ReplicationInfo | undefined> {
     const { clock } = this.#parts
     for (const startedAt = clock.now(); ; await this.#pause()) {
       const old = await this.#inspect()
       const relay = relayOf(old, next)
-      if (relay === 'follows') return
+      if (relay === 'follows') return undefined
       const isOverdue = clock.now() - startedAt > (old.role === 'master' ? DEMOTION_MS : 2 * DEMOTION_MS)
       if (this.#hasCaughtUp && (relay === 'never' || isOverdue)) {
         // The old master may have followed the next one between two polls, and then have been promoted again.
         this.#mayOverlap = old.history === next.history || old.formerHistory === next.history
-        this.#fail('not-replicated')
+        return this.#mayOverlap || old.role !== 'master' ? this.#fail('not-replicated') : old
       }
     }
+  }
+
+  /**
+   * Delivers from both connections until the old master's publishers are gone. A resync would make it repeat the new master's
+   * messages, so each of its messages waits until the node has shown that it still has its own replication ID.
+   */
+  async #readBoth({ history }: ReplicationInfo): Promise<void> {
+    const { clock } = this.#parts
+    this.#failure.signal.throwIfAborted()
+    this.#unverified = []
+    const unverified = this.#unverified
+    this.#old.listen((message) => isNotification(message) || unverified.push({ message, isOld: true }))
+    this.#changeOver('not-replicated')
+    for (let isLast = false, end = clock.now() + DIVERGED_MS; !isLast; ) {
+      // The last messages of a closed connection are verified too.
+      await this.#pause().catch(() => {})
+      isLast = this.#failure.signal.aborted || this.#old.isDrained || clock.now() > end
+      const count = unverified.length
+      if (count === 0) continue
+      const ask = () => this.#ask(this.#from, ['INFO', 'replication'])
+      // Sentinel closes the inspector's connection together with the subscriber's.
+      const info = (await ask()) ?? (this.#hasEnded ? undefined : await ask())
+      if (typeof info !== 'string' || parseReplication(info).history !== history) return
+      for (const { message } of unverified.splice(0, count)) this.#emit(message)
+    }
+  }
+
+  /** A broad pattern gets notifications only from a server that has them turned on. One that does not tell may have. */
+  async #mayMissNotifications(next: ServerDescription): Promise<boolean> {
+    if (!this.#parts.redis.subscriptions.some(mayMatchNotifications)) return false
+    const setting = await this.#unlessFailed(this.#ask(next, ['CONFIG', 'GET', 'notify-keyspace-events']))
+    return !Array.isArray(setting) || setting[1] !== ''
   }
 
   /** A replica accepts PUBLISH, so other libraries publish there until they are disconnected. Returns whether they have been. */
@@ -218,33 +294,35 @@ export class Handover {
 
   /** Asks the old master for its state. One attempt fails when its clients are disconnected, and more in a very busy process. */
   async #inspect(): Promise<ReplicationInfo> {
-    const { connector } = this.#parts
     const { socket } = this.#old
     for (let silences = 0; silences < 2; await this.#pause()) {
       const { bytesRead } = socket
-      const asked = connector.watch.inspector.ask(connector.endpoint(this.#from.address), [['INFO', 'replication']])
-      const inspection = await this.#unlessFailed(asked)
-      const [info] = inspection?.replies ?? []
+      const info = await this.#unlessFailed(this.#ask(this.#from, ['INFO', 'replication']))
       if (info instanceof Error) throw info
-      if (inspection) return parseReplication(String(info))
+      if (info) return parseReplication(String(info))
       silences = socket.bytesRead === bytesRead ? silences + 1 : 0
     }
     return this.#fail('disconnected')
   }
 
+  /** Resolves with the node's reply, or with `undefined` if there is none. */
+  async #ask({ address }: ServerDescription, command: string[]): Promise<unknown> {
+    const { connector } = this.#parts
+    return (await connector.watch.inspector.ask(connector.endpoint(address), [command]))?.replies[0]
+  }
+
   /** The application's commands wait meanwhile, because its replies would count the marker's subscription. */
-  async #publishMarker({ address }: ServerDescription, shard: string): Promise<void> {
-    const { redis, connector, session } = this.#parts
+  async #publishMarker(next: ServerDescription, shard: string): Promise<void> {
+    const { redis, session } = this.#parts
     const call = (name: string): Promise<unknown> => redis.send(ownCommand(shard + name, [this.#marker]))
-    const ask = (command: string[]) =>
-      this.#unlessFailed(connector.watch.inspector.ask(connector.endpoint(address), [command]))
+    const ask = (command: string[]) => this.#unlessFailed(this.#ask(next, command))
     // This opens the connection for the marker before any command has to wait.
     await ask(['INFO', 'replication'])
     while (session.isInMulti) await this.#pause()
     this.#held = []
     try {
       await this.#unlessFailed(call('subscribe'))
-      const [receivers] = (await ask([`${shard}publish`, this.#marker, '']))?.replies ?? []
+      const receivers = await ask([`${shard}publish`, this.#marker, ''])
       if (typeof receivers !== 'number') throw receivers
     } finally {
       await this.#unlessFailed(call('unsubscribe')).finally(() => this.#release())

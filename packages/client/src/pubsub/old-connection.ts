@@ -1,4 +1,5 @@
 import { Socket } from 'node:net'
+import { afterReading } from '../base/clock.js'
 import { unlessAborted } from '../base/unless-aborted.js'
 import type { Limit } from '../base/within.js'
 import type { Call } from '../commands/spec.js'
@@ -66,6 +67,22 @@ export class OldConnection {
     for (const command of [...commands, { name: 'subscribe', args: [HANDOVER_CHANNEL] }])
       if (this.socket.writable) Socket.prototype.write.call(this.socket, new BinaryEncoding(command).bytes)
     return new Promise((confirm) => this.#pending.push({ confirm, mayBeDenied }))
+  }
+
+  /** Resolves with `true` once the messages that the node has sent so far have arrived or are lost, and with `false` if it falls silent. */
+  flush({ clock, ms }: Limit): Promise<boolean> {
+    const { promise, resolve } = Promise.withResolvers<boolean>()
+    let cancel: () => void
+    const expectBytes = (): void => {
+      const { bytesRead } = this.socket
+      cancel = afterReading(clock, ms, () => (this.socket.bytesRead === bytesRead ? resolve(false) : expectBytes()))
+    }
+    expectBytes()
+    void Promise.race([this.send([]), this.ended]).then(() => {
+      cancel()
+      resolve(true)
+    })
+    return promise
   }
 
   readonly receive = (data: unknown): void => {

@@ -5,6 +5,7 @@ import type { Gate } from '../delivery/gate.js'
 import type { SubscriberMove } from '../delivery/options.js'
 import type { Item, Sendable } from '../ioredis/command.js'
 import { isMessage } from '../ioredis/input.js'
+import { onResult } from '../ioredis/results.js'
 import type { Input, Send, Stage, Status } from '../ioredis/stage.js'
 import { serverOf } from '../server/description.js'
 import { isMarker } from './channels.js'
@@ -35,9 +36,10 @@ export class Subscriber implements Stage, SubscriberMove {
 
   send(command: Sendable, stream: unknown, next: Send): unknown {
     const { redis, gate } = this.#parts
-    if (specOf(command).subscription && !redis.isSubscriber && !gate().isReplaying) this.#gaps.subscribing()
+    if (specOf(command).subscription && !redis.isSubscriber && !gate().isReplaying) this.#subscribing(command)
     if (!this.#handover) return next(command, stream)
-    if (!gate().isReplaying) this.#handover.follow(command)
+    if (gate().isReplaying) this.#handover.restore(command)
+    else this.#handover.follow(command)
     return this.#handover.send(command, stream, next)
   }
 
@@ -68,7 +70,8 @@ export class Subscriber implements Stage, SubscriberMove {
     const { redis, connector, session, clock } = this.#parts
     const { socket, options } = redis
     const server = serverOf(socket)
-    if (!socket?.writable || !redis.isSubscriber || !options.autoResubscribe || this.#handover || redis.isEnding) return
+    if (!socket?.writable || !redis.isSubscriber || !options.autoResubscribe || redis.isEnding) return
+    if (this.#handover && !this.#handover.hasDiverged) return
     if (!server?.replication) {
       this.#successor = 'not-permitted'
       return
@@ -107,6 +110,11 @@ export class Subscriber implements Stage, SubscriberMove {
     else this.#gaps.resumed()
   }
 
+  #subscribing(first: Sendable): void {
+    this.#gaps.subscribing()
+    onResult(first, (error) => error || this.#handover || this.#gaps.subscribed())
+  }
+
   #lost(): void {
     const { redis, gate } = this.#parts
     const server = serverOf(redis.socket)
@@ -120,10 +128,15 @@ export class Subscriber implements Stage, SubscriberMove {
       this.#gaps.missed(successor)
       return
     }
-    const handover = new Handover(this.#parts, successor, server, (gap) => {
-      this.#handover = undefined
-      if (gap) this.#gaps.missed(gap)
-      if (this.#isResubscribed) this.#gaps.resumed()
+    const handover: Handover = new Handover(this.#parts, successor, server, {
+      changedOver: (gap) => {
+        if (gap) this.#gaps.missed(gap)
+        const isEarly = gap === 'not-replicated' && !handover.hasDiverged && !successor.isDrained
+        if (this.#isResubscribed && !redis.isEnding) this.#gaps.resumed(isEarly)
+      },
+      ended: () => {
+        this.#handover = undefined
+      },
     })
     this.#handover = handover
     for (const { command } of [...redis.queues.all, ...gate().held]) handover.follow(command)

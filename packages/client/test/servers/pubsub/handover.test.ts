@@ -36,7 +36,7 @@ it('subscriptions that change during a switchover get what they would on one ser
     while (!isOver) {
       const channel = `${protocol}:${expected.length}`
       expect(await redis.subscribe(channel)).toBe(2)
-      await admin.publish(channel, channel)
+      await Promise.all([once(redis, 'message'), admin.publish(channel, channel)])
       expect(await redis.unsubscribe(channel)).toBe(1)
       expected.push(channel)
       await admin.publish(channel, 'too late')

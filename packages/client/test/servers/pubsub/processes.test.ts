@@ -31,10 +31,15 @@ it(`${FAILOVERS} planned failovers lose, repeat and reorder no message`, { timeo
   const ours = await start({ library: OURS, role: 'publisher', name: 'ours' })
   const plain = await start({ library: 'ioredis', role: 'publisher', name: 'plain' })
   await using admin = new Redis(optionsFor(cluster))
+  // A hook that starts late lets the old master get ahead of the new one, which is a gap.
+  const failOverPaused = async () => {
+    await cluster.command(cluster.master, 'CLIENT', 'PAUSE', 30_000, 'WRITE')
+    await cluster.failover()
+  }
   for (let round = 0; round < FAILOVERS; round++) {
     const old = cluster.master
     if (round % 3 === 0) await admin.switchover({ timeoutMs: 40_000 })
-    else if (round % 3 === 1) await cluster.failover()
+    else if (round % 3 === 1) await failOverPaused()
     else await cluster.stop(old).then(() => cluster.start(old))
     await vacated(cluster, old)
     await cluster.waitHealthy({ hurry: true })
