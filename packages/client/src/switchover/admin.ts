@@ -13,47 +13,20 @@ import { SideConnection } from '../server/side-connection.js'
 const REPLY_TIMEOUT_MS = 1000
 
 /**
- * A short-lived connection for administering one data node. It neither retries nor reconnects, so that no command runs
- * twice or late. Batches from several callers are sent one after the other.
+ * A connection for administering one data node. It connects on demand, and again after it was closed, as the sentinels and
+ * the hook do in a failover. Batches from several callers are sent one after the other.
  */
-export class AdminConnection implements Disposable {
+export class AdminConnection {
   readonly address: Address
-  readonly #connection: SideConnection
+  /** It is off while the connection holds a lock, which a new one would not have. */
+  mayConnect = true
   readonly #access: Access
+  #connection: SideConnection | undefined
   #turn: Promise<unknown> = Promise.resolve()
 
-  private constructor(connection: SideConnection, access: Access) {
-    this.address = connection.address
-    this.#connection = connection
+  constructor(address: Address, access: Access) {
+    this.address = address
     this.#access = access
-  }
-
-  /** Connects and authenticates, or rejects with a typed error. */
-  static async open(address: Address, access: Access): Promise<AdminConnection> {
-    const { settings, watch } = access
-    const { clock, connectTimeoutMs } = settings
-    const ms = Math.min(connectTimeoutMs, watch.withLatency(REPLY_TIMEOUT_MS))
-    const late = new Error(`connecting timed out after ${ms} ms`)
-    try {
-      // A slow resolver says nothing about the server.
-      const lookup = { clock, ms: connectTimeoutMs, late: new Error('the look-up of its name timed out') }
-      await within(lookup, (signal) => unlessAborted(hostNames.known(address.host, settings.family), signal))
-      return await SideConnection.open(
-        nodeEndpoint(address, settings),
-        { clock, ms, late },
-        async (connection, signal) => {
-          const answer = await askRole(connection, signal)
-          if (answer.type === 'refused') throw refusedError(address, answer.reason, settings.advice)
-          return new AdminConnection(connection, access)
-        },
-      )
-    } catch (error) {
-      throw dataError(address, error, undefined, settings.advice)
-    }
-  }
-
-  get isClosed(): boolean {
-    return this.#connection.socket.destroyed
   }
 
   /** One round trip. Error replies are among the replies; a lost or silent connection rejects. */
@@ -63,23 +36,47 @@ export class AdminConnection implements Disposable {
     return mine
   }
 
-  /** Sends one command, and rejects on an error reply. */
-  async ask(...command: string[]): Promise<unknown> {
-    const [reply] = await this.tell([command])
-    if (reply instanceof Error) throw reply
-    return reply
+  /** The same with a second attempt, for commands that may run twice. */
+  insist(commands: Commands): Promise<unknown[]> {
+    return this.tell(commands).catch(() => this.tell(commands))
   }
 
-  [Symbol.dispose](): void {
-    this.#connection.socket.destroy()
+  close(): void {
+    this.mayConnect = false
+    void this.#turn.then(() => this.#connection?.socket.destroy())
   }
 
   async #exchange(commands: Commands): Promise<unknown[]> {
-    if (this.isClosed) throw new Error(`the connection to ${formatAddress(this.address)} is closed`)
+    const connection = this.#connection?.socket.destroyed === false ? this.#connection : await this.#connect()
+    this.#connection = connection
     const ms = this.#access.watch.withLatency(REPLY_TIMEOUT_MS)
     const late = new Error(`${formatAddress(this.address)} did not reply within ${ms} ms`)
     const limit = { clock: this.#access.settings.clock, ms, late }
-    const { replies } = await within(limit, (signal) => this.#connection.send(commands, signal))
-    return replies
+    return (await within(limit, (signal) => connection.send(commands, signal))).replies
+  }
+
+  /** Connects and authenticates, or rejects with a typed error. */
+  async #connect(): Promise<SideConnection> {
+    const { address } = this
+    if (!this.mayConnect) throw new Error(`the connection to ${formatAddress(address)} is closed`)
+    const { settings, watch } = this.#access
+    const { clock, connectTimeoutMs } = settings
+    const ms = Math.min(connectTimeoutMs, watch.withLatency(REPLY_TIMEOUT_MS))
+    const limit = { clock, ms, late: new Error(`connecting timed out after ${ms} ms`) }
+    try {
+      // A slow resolver says nothing about the server.
+      const lookup = { clock, ms: connectTimeoutMs, late: new Error('the look-up of its name timed out') }
+      await within(lookup, (signal) => unlessAborted(hostNames.known(address.host, settings.family), signal))
+      return await SideConnection.open(nodeEndpoint(address, settings), limit, async (connection, signal) => {
+        const answer = await askRole(connection, signal)
+        if (answer.type === 'refused') throw refusedError(address, answer.reason, settings.advice)
+        return connection
+      })
+    } catch (error) {
+      throw dataError(address, error, undefined, settings.advice)
+    }
   }
 }
+
+/** Returns a switchover's one connection to a node, which is therefore open before any client has to wait. */
+export type NodeAt = (address: Address) => AdminConnection

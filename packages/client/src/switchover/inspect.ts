@@ -1,9 +1,8 @@
 import { type Address, sameAddress } from '../base/address.js'
-import type { Access } from '../connection/access.js'
 import type { Replica, Translate } from '../sentinels/answer.js'
 import { parseInfo } from '../server/info.js'
 import { connectedReplicas, parseReplication, type ReplicationInfo } from '../server/replication.js'
-import { AdminConnection } from './admin.js'
+import type { AdminConnection, NodeAt } from './admin.js'
 import { commandRefused } from './errors.js'
 
 /** A replica, as the sentinels and it itself describe it. */
@@ -28,15 +27,16 @@ export const askReplication = async (connection: AdminConnection): Promise<Repli
 }
 
 /** Asks every replica that a sentinel lists, all at once. One that does not answer is reported, not thrown. */
-export const inspectReplicas = (replicas: readonly Replica[], access: Access): Promise<ReplicaReport[]> =>
+export const inspectReplicas = (replicas: readonly Replica[], nodeAt: NodeAt): Promise<ReplicaReport[]> =>
   Promise.all(
     replicas.map(async (replica): Promise<ReplicaReport> => {
       const { host, port, status, priority, record } = replica
-      const info = await askOnce({ host, port }, access)
+      const info = await askReplication(nodeAt({ host, port })).catch(() => undefined)
       return {
         address: { host, port },
         announced: { host: record.ip ?? host, port: Number(record.port ?? port) },
-        sentinelSays: status,
+        // A sentinel promotes no replica before its first INFO, which gives the run ID.
+        sentinelSays: record.runid === '' ? 'down' : status,
         priority: info?.priority ?? priority,
         info,
       }
@@ -48,27 +48,18 @@ export const inspectHidden = async (
   master: AdminConnection,
   listed: readonly ReplicaReport[],
   translate: Translate,
-  access: Access,
+  nodeAt: NodeAt,
 ): Promise<ReplicaReport[]> => {
-  const connected = connectedReplicas(parseInfo(await master.ask('INFO', 'replication')))
-  const unlisted = connected
+  const [reply] = await master.tell([['INFO', 'replication']])
+  const unlisted = connectedReplicas(parseInfo(reply))
     .map(({ address }) => address)
     .filter((address) => !listed.some(({ announced }) => sameAddress(announced, address)))
   const reports = unlisted.map(async (announced): Promise<ReplicaReport[]> => {
     const address = translate(announced)
-    const info = await askOnce(address, access)
+    const info = await askReplication(nodeAt(address)).catch(() => undefined)
     return info?.priority === undefined
       ? []
       : [{ address, announced, sentinelSays: 'up', priority: info.priority, info }]
   })
   return (await Promise.all(reports)).flat()
-}
-
-const askOnce = async (address: Address, access: Access): Promise<ReplicationInfo | undefined> => {
-  try {
-    using connection = await AdminConnection.open(address, access)
-    return await askReplication(connection)
-  } catch {
-    return undefined
-  }
 }

@@ -1,23 +1,26 @@
 import { type Address, formatAddress, sameAddress } from '../base/address.js'
-import { asRecord, questions, type Replica, type Reply, readAnswer, type Translate } from '../sentinels/answer.js'
+import type { MasterAnswer, Reply, SentinelRecord, Translate } from '../sentinels/answer.js'
+import { asRecord, asRecords, hasFlag, questions, readAnswer } from '../sentinels/answer.js'
 import { parseInfo } from '../server/info.js'
 import { inProgress, SwitchoverRefusedError } from './errors.js'
 
-/** What one sentinel says when it is asked whether it could lead a failover. */
-export type SentinelReport = { readonly sentinel: string } & (
-  | { readonly type: 'unfit'; readonly why: string }
-  | { readonly type: 'failing-over' }
-  | {
-      readonly type: 'fit'
-      readonly runId: string
-      readonly master: Address
-      readonly replicas: readonly Replica[]
-      readonly downAfterMs: number
-      readonly failoverTimeoutMs: number
-      /** How many replicas it knows and does not list (`replica-announced no`). */
-      readonly hiddenCount: number
-    }
-)
+/** What one sentinel says about the master and its failover. */
+export interface SentinelReport extends MasterAnswer {
+  readonly sentinel: string
+  readonly runId: string
+  readonly master: Address
+  /** The reply to SENTINEL MASTER. */
+  readonly record: SentinelRecord
+  /** Another sentinel that it does not report as down. */
+  readonly peer: SentinelRecord | undefined
+  /** How many replicas it knows and does not list (`replica-announced no`). */
+  readonly hiddenCount: number
+  readonly isFailingOver: boolean
+  /** In TILT a sentinel accepts a failover, but does not advance it for 30 seconds. */
+  readonly isInTilt: boolean
+  /** Why it could not lead a failover. */
+  readonly objection: string | undefined
+}
 
 /** The questions that {@link readSentinel} reads the answers to, in one round trip. */
 export const leaderQuestions = (name: string): ReadonlyArray<readonly string[]> => [
@@ -27,49 +30,47 @@ export const leaderQuestions = (name: string): ReadonlyArray<readonly string[]> 
   ['INFO', 'server'],
 ]
 
-/** Reads the answers of one sentinel. */
+/** Reads the answers of one sentinel. Throws if they are of no use. */
 export const readSentinel = (sentinel: string, replies: readonly Reply[], translate: Translate): SentinelReport => {
-  const unfit = (why: string): SentinelReport => ({ sentinel, type: 'unfit', why })
-  const [, master, , , quorum, state, server] = replies
-  // In TILT a sentinel accepts a failover and begins it when TILT is over: half a minute later.
-  if (parseInfo(state?.[1]).sentinel_tilt === '1') return unfit('is in TILT mode')
-  try {
-    const answer = readAnswer(replies.slice(0, 4), translate)
-    if (answer.type === 'unknown-name') return unfit('does not monitor the master name')
-    const record = asRecord(master?.[1])
-    const flags = record.flags ?? ''
-    if (flags.includes('failover_in_progress')) return { sentinel, type: 'failing-over' }
-    if (/down|disconnected/.test(flags)) return unfit(`cannot reach the master (${flags})`)
-    if (quorum?.[0]) return unfit(quorum[0].message)
-    const runId = parseInfo(server?.[1]).run_id || sentinel
-    const { claim, replicas, downAfterMs } = answer
-    const failoverTimeoutMs = Number(record['failover-timeout'] ?? 0)
-    const hiddenCount = Math.max(0, Number(record['num-slaves'] ?? 0) - replicas.length)
-    const { address } = claim
-    return { sentinel, type: 'fit', runId, master: address, replicas, downAfterMs, failoverTimeoutMs, hiddenCount }
-  } catch (error) {
-    return unfit(error instanceof Error ? error.message : String(error))
+  const [, master, peers, , quorum, state, server] = replies
+  const answer = readAnswer(replies.slice(0, 4), translate)
+  if (answer.type === 'unknown-name') throw new Error('does not monitor the master name')
+  const record = asRecord(master?.[1])
+  const isInTilt = parseInfo(state?.[1]).sentinel_tilt === '1'
+  const cutOff = /down|disconnected/.test(record.flags ?? '') && `cannot reach the master (${record.flags})`
+  return {
+    ...answer,
+    sentinel,
+    runId: parseInfo(server?.[1]).run_id || sentinel,
+    master: answer.claim.address,
+    record,
+    peer: asRecords(peers?.[1]).find((peer) => !hasFlag(peer, 's_down')),
+    hiddenCount: Math.max(0, Number(record['num-slaves'] ?? 0) - answer.replicas.length),
+    isFailingOver: hasFlag(record, 'failover_in_progress'),
+    isInTilt,
+    objection: isInTilt ? 'is in TILT mode' : cutOff || quorum?.[0]?.message,
   }
+}
+
+/** The reports of the sentinels that have answered, and a sentence about each of the others. */
+export interface Reports {
+  readonly reports: readonly SentinelReport[]
+  readonly failures: readonly string[]
 }
 
 /**
  * The sentinel to ask: of those that could lead, always the same one, so that whoever else wants a switchover asks it
  * as well and is told that one is under way.
  */
-export const chooseLeader = (
-  reports: readonly SentinelReport[],
-  master: Address,
-): Extract<SentinelReport, { type: 'fit' }> => {
-  const busy = reports.find((report) => report.type === 'failing-over')
+export const chooseLeader = ({ reports, failures }: Reports, master: Address): SentinelReport => {
+  const busy = reports.find(({ isFailingOver, isInTilt }) => isFailingOver && !isInTilt)
   if (busy) throw inProgress(`the sentinel ${busy.sentinel}`)
-  const settled = reports.filter((report) => report.type !== 'failing-over')
-  const agreeing = settled.filter((report) => report.type === 'fit').filter((fit) => sameAddress(fit.master, master))
-  const [first] = agreeing.sort((a, b) => (a.runId < b.runId ? -1 : 1))
+  const fit = reports.filter((report) => !report.objection && sameAddress(report.master, master))
+  const [first] = fit.sort((a, b) => (a.runId < b.runId ? -1 : 1))
   if (first) return first
-  const reasons = settled.map((report) => {
-    const why = report.type === 'unfit' ? report.why : `reports ${formatAddress(report.master)} as the master`
-    return `${report.sentinel} ${why}`
-  })
+  const reasons = reports
+    .map((one) => `${one.sentinel} ${one.objection ?? `reports ${formatAddress(one.master)} as the master`}`)
+    .concat(failures)
   throw new SwitchoverRefusedError(
     'no-leader',
     `no sentinel can lead a failover of ${formatAddress(master)}: ${reasons.join('; ') || 'none can be reached'}`,

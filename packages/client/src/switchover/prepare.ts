@@ -8,7 +8,7 @@ import { abilitiesOf } from '../server/description.js'
 import { type Commands, exchange } from '../server/exchange.js'
 import { parseInfo } from '../server/info.js'
 import { authCommand, SideConnection } from '../server/side-connection.js'
-import { AdminConnection } from './admin.js'
+import type { AdminConnection, NodeAt } from './admin.js'
 import { commandRefused, inProgress, isUnavailable, type RefusalReason, SwitchoverRefusedError } from './errors.js'
 import { askReplication, inspectHidden, inspectReplicas, type ReplicaReport } from './inspect.js'
 import { chooseLeader, type SentinelReport } from './leader.js'
@@ -16,15 +16,13 @@ import { planSwitchover, type SwitchoverPlan } from './plan.js'
 import { type Config, checkHiddenReplicas, checkReadOnly, lacksMasterauth, replicationLogin } from './preflight.js'
 import type { OnWait } from './progress.js'
 import type { SwitchoverSentinels } from './sentinels.js'
-import { unawareOf, wakeOf } from './wake.js'
+import { isSettling, unawareOf, wakeOf } from './wake.js'
 
 /** What is known and decided before anything is changed. */
 export interface Prepared extends SwitchoverPlan {
   readonly master: Address
-  /** The master's settings. */
-  readonly config: Config
   /** The sentinel that is going to lead. */
-  readonly leader: Extract<SentinelReport, { type: 'fit' }>
+  readonly leader: SentinelReport
   readonly replicas: readonly ReplicaReport[]
   /** The replicas that the sentinels know and do not list. All of them have priority 0. */
   readonly hidden: readonly ReplicaReport[]
@@ -35,7 +33,7 @@ interface Preparation {
   readonly sentinels: SwitchoverSentinels
   /** The replica that was asked for. */
   readonly to: Address | undefined
-  readonly master: AdminConnection
+  readonly nodeAt: NodeAt
   /** The time, on the injected clock, until which an earlier failover may take to finish. */
   readonly waitUntil: number
   readonly onWait: OnWait
@@ -50,15 +48,15 @@ const INSPECT_EVERY_MS = 250
 const LOGIN_TIMEOUT_MS = 1000
 
 /** The settings of the master that a switchover depends on. */
-const MASTER_SETTINGS = ['replica-read-only', 'replica-serve-stale-data', 'masteruser', 'masterauth']
+const MASTER_SETTINGS = ['replica-read-only', 'masteruser', 'masterauth']
 
 const LOCK_NAME = 'switchmaster-switchover'
 
-/** These refusals apply briefly to a master that was just demoted, while it connects and resyncs. */
-const TRANSIENT: ReadonlySet<RefusalReason> = new Set(['down', 'not-linked', 'lags', 'no-replica'])
+/** These refusals apply briefly after a failover, while the servers reconnect and resync. */
+const TRANSIENT = new Set<RefusalReason>(['down', 'not-linked', 'lags', 'no-replica', 'no-leader', 'hidden-replica'])
 
 /** Connects to the master, once it and the sentinels have been discovered. */
-export const connectToMaster = async (access: Access, signal: AbortSignal): Promise<AdminConnection> => {
+const connectToMaster = async ({ access, nodeAt }: Preparation, signal: AbortSignal): Promise<AdminConnection> => {
   const { watch, settings } = access
   if (watch.master === undefined) await watch.settled(signal, settings.connectTimeoutMs)
   if (watch.master === undefined) throw watch.problem(settings.advice)
@@ -71,7 +69,8 @@ export const connectToMaster = async (access: Access, signal: AbortSignal): Prom
   }
   const { master } = watch
   try {
-    return await AdminConnection.open(master, access)
+    await nodeAt(master).tell([['INFO', 'server']])
+    return nodeAt(master)
   } catch (cause) {
     const reason = reasonOf(cause instanceof Error ? (cause.cause ?? cause) : cause)
     throw new SwitchoverRefusedError(
@@ -85,18 +84,20 @@ export const connectToMaster = async (access: Access, signal: AbortSignal): Prom
 
 /** Locks the master and plans the switchover, or throws {@link SwitchoverRefusedError} without having changed anything. */
 export const prepare = async (preparation: Preparation, signal: AbortSignal): Promise<Prepared> => {
-  const { access, sentinels, master } = preparation
+  const { access, sentinels, nodeAt, onWait } = preparation
+  onWait('the sentinels and the master to reply')
+  const master = await connectToMaster(preparation, signal)
   await lockMaster(master)
   await checkCommands(master)
   const config = await askConfig(master)
   checkReadOnly(master.address, config)
-  const planned = await plan(preparation, signal)
+  const planned = await plan(preparation, master, signal)
   await Promise.all([
     sentinels.checkFailoverCommand(planned.leader.sentinel),
-    checkPriorityChanges(planned, access),
+    ...planned.changes.map(({ replica }) => probe(nodeAt(replica.address), [PRIORITY_PROBE])),
     ...planned.candidates.map(({ address }) => checkMasterauth(master.address, config, address, access)),
   ])
-  return { ...planned, config }
+  return planned
 }
 
 /**
@@ -104,6 +105,7 @@ export const prepare = async (preparation: Preparation, signal: AbortSignal): Pr
  * connection, so it disappears with its holder and leaves nothing in the data.
  */
 const lockMaster = async (connection: AdminConnection): Promise<void> => {
+  connection.mayConnect = false
   // No MULTI, in which a master at maxmemory refuses every command. Each caller sets its name before it lists the
   // others, so two that come at once cannot both find themselves alone.
   const [named, list] = await connection.tell([
@@ -116,7 +118,7 @@ const lockMaster = async (connection: AdminConnection): Promise<void> => {
     .split('\n')
     .filter((line) => line.includes(` name=${LOCK_NAME} `))
   if (holders.length < 2) return
-  await connection.ask('CLIENT', 'SETNAME', '')
+  await connection.tell([['CLIENT', 'SETNAME', '']])
   throw inProgress('another switchover')
 }
 
@@ -130,6 +132,7 @@ const PROBES: Commands = [
   ['CLIENT', 'KILL', 'TYPE', 'probe'],
   ['REPLICAOF', 'probe', 'probe'],
 ]
+const PRIORITY_PROBE = ['CONFIG', 'SET', 'replica-priority', 'probe']
 
 const nameOf = ([name, subcommand]: readonly string[]): string =>
   subcommand === 'probe' ? String(name) : `${name} ${subcommand}`
@@ -164,14 +167,6 @@ const checkCommands = async (master: AdminConnection): Promise<void> => {
   }
 }
 
-/** Refuses where a priority that has to change cannot be set. */
-const checkPriorityChanges = async ({ changes }: SwitchoverPlan, access: Access): Promise<void> => {
-  for (const { replica } of changes) {
-    using connection = await AdminConnection.open(replica.address, access)
-    await probe(connection, [['CONFIG', 'SET', 'replica-priority', 'probe']])
-  }
-}
-
 /** The master's settings, as far as this user may read them. */
 const askConfig = async (master: AdminConnection): Promise<Config> => {
   // Redis 6.2 takes one pattern for each CONFIG GET.
@@ -180,42 +175,43 @@ const askConfig = async (master: AdminConnection): Promise<Config> => {
 }
 
 /** Inspects the nodes until an earlier failover has finished, and then chooses the candidates. */
-const plan = async (
-  { access, sentinels, to, master, waitUntil, onWait }: Preparation,
-  signal: AbortSignal,
-): Promise<Omit<Prepared, 'config'>> => {
+const plan = async (preparation: Preparation, master: AdminConnection, signal: AbortSignal): Promise<Prepared> => {
+  const { access, sentinels, to, nodeAt, waitUntil, onWait } = preparation
   const { settings, watcher } = access
-  for (let waited = false; ; waited = true) {
-    const reports = await sentinels.reports()
-    const leader = chooseLeader(reports, master.address)
-    const [replicas, info] = await Promise.all([inspectReplicas(leader.replicas, access), askReplication(master)])
-    if (info.role !== 'master') {
-      throw new SwitchoverRefusedError(
-        'master-down',
-        `${formatAddress(master.address)} is no longer the master: retry the switchover`,
-      )
-    }
-    const unaware = unawareOf(replicas, reports)
-    const hidden = leader.hiddenCount > 0 ? await inspectHidden(master, replicas, watcher.translate, access) : []
-    checkHiddenReplicas(leader.hiddenCount, hidden)
-
-    const [one] = unaware
-    const wake = wakeOf(replicas, info) ?? (one && `the sentinel ${one} still lists a replica with the master role`)
-    const isLate = settings.clock.now() >= waitUntil
-    if (wake === undefined) {
-      try {
+  for (let hadWake = false; ; ) {
+    const answers = await sentinels.reports()
+    const settling = answers.reports.filter((report) => isSettling(report, master.address))
+    const isLate = (): boolean => settings.clock.now() >= waitUntil
+    let unaware: readonly string[] = []
+    let wake: string | undefined
+    try {
+      const leader = chooseLeader(answers, master.address)
+      const [replicas, info] = await Promise.all([inspectReplicas(leader.replicas, nodeAt), askReplication(master)])
+      if (info.role !== 'master') {
+        const message = `${formatAddress(master.address)} is no longer the master: retry the switchover`
+        throw new SwitchoverRefusedError('master-down', message)
+      }
+      const hidden = leader.hiddenCount > 0 ? await inspectHidden(master, replicas, watcher.translate, nodeAt) : []
+      checkHiddenReplicas(leader.hiddenCount, hidden)
+      unaware = unawareOf(replicas, answers.reports)
+      const [one] = unaware
+      wake = wakeOf(replicas, info) ?? (one && `the sentinel ${one} still lists a replica with the master role`)
+      if (wake === undefined) {
         const chosen = planSwitchover({ to, master: master.address, masterOffset: info.offset, replicas })
         return { master: master.address, leader, replicas, hidden, ...chosen }
-      } catch (refusal) {
-        if (!waited || isLate || !TRANSIENT.has((refusal as SwitchoverRefusedError).reason)) throw refusal
       }
-    } else if (isLate) {
+    } catch (refusal) {
+      const isTransient = (hadWake || settling.length > 0) && TRANSIENT.has((refusal as SwitchoverRefusedError).reason)
+      if (isLate() || !(isTransient || settling.some(({ isFailingOver }) => isFailingOver))) throw refusal
+    }
+    if (wake && isLate()) {
       throw new SwitchoverRefusedError(
         'unsettled',
         `an earlier failover has not finished: ${wake}; the sentinels normally complete it in about ten seconds: ` +
           'retry then, or use a longer timeout',
       )
     }
+    hadWake ||= wake !== undefined
     onWait(`an earlier failover to finish: ${wake ?? 'its replicas are not ready yet'}`)
     await sentinels.hurried(unaware, () => sleep(settings.clock, INSPECT_EVERY_MS, signal))
   }

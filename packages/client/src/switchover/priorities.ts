@@ -1,6 +1,5 @@
 import { formatAddress } from '../base/address.js'
-import type { Access } from '../connection/access.js'
-import { AdminConnection } from './admin.js'
+import type { AdminConnection, NodeAt } from './admin.js'
 import { commandRefused } from './errors.js'
 import type { ReplicaReport } from './inspect.js'
 
@@ -35,16 +34,6 @@ export const raiseOthers = (target: ReplicaReport, replicas: readonly ReplicaRep
     .filter(({ priority }) => priority > 0 && priority <= target.priority)
     .map((replica) => ({ replica, from: replica.priority, to: target.priority + 1 }))
 
-/** What has to be put back after all of these, one after the other: to each replica what it had first. */
-export const firstOf = (changes: readonly PriorityChange[]): readonly PriorityChange[] => {
-  const first = new Map<string, PriorityChange>()
-  for (const change of changes) {
-    const key = formatAddress(change.replica.address)
-    first.set(key, { ...change, from: first.get(key)?.from ?? change.from })
-  }
-  return [...first.values()]
-}
-
 /** Whether a sentinel has heard of all the changes, from the priorities in its own SENTINEL REPLICAS. */
 export const isSteered = (
   changes: readonly PriorityChange[],
@@ -58,39 +47,25 @@ const setPriority = (value: number): readonly string[] => ['CONFIG', 'SET', 'rep
 
 /** The priorities that one switchover has changed and must restore. */
 export class ChangedPriorities {
-  readonly #access: Access
-  readonly #changes: PriorityChange[] = []
+  /** A node that was changed twice keeps its first `from`. */
+  readonly changed: Map<AdminConnection, Omit<PriorityChange, 'replica'>> = new Map()
 
-  constructor(access: Access) {
-    this.#access = access
-  }
-
-  async apply(changes: readonly PriorityChange[]): Promise<void> {
-    for (const change of changes) {
-      using connection = await AdminConnection.open(change.replica.address, this.#access)
+  async apply(changes: readonly PriorityChange[], nodeAt: NodeAt): Promise<void> {
+    for (const { replica, from, to } of changes) {
+      const node = nodeAt(replica.address)
       // The change is recorded first, because it may take effect even if its reply is lost.
-      this.#changes.push(change)
-      const [reply] = await connection.tell([setPriority(change.to)])
+      this.changed.set(node, { from: this.changed.get(node)?.from ?? from, to })
+      const [reply] = await node.tell([setPriority(to)])
       if (reply instanceof Error) throw commandRefused('CONFIG SET replica-priority', reply)
     }
   }
 
-  /**
-   * Never rejects: it resolves with a description of each priority that could not be restored. Set `rewrite` after a
-   * promotion: the sentinel has made the nodes save the changed values, which a restart would bring back.
-   */
-  async restore({ rewrite }: { readonly rewrite: boolean }): Promise<readonly string[]> {
-    const left = firstOf(this.#changes).map(async ({ replica: { address }, from, to }) => {
-      try {
-        using connection = await AdminConnection.open(address, this.#access)
-        // CONFIG REWRITE fails on a node without a file, which is harmless: nothing can bring the changed value back.
-        const [reply] = await connection.tell([setPriority(from), ...(rewrite ? [['CONFIG', 'REWRITE']] : [])])
-        if (reply instanceof Error) throw reply
-        return []
-      } catch (error) {
-        const reason = error instanceof Error ? error.message : error
-        return [`replica-priority of ${formatAddress(address)} is ${to} (was ${from}) (${reason})`]
-      }
+  /** Never rejects: it resolves with a description of each priority that could not be restored. */
+  async restore(): Promise<readonly string[]> {
+    const left = [...this.changed].map(async ([node, { from, to }]) => {
+      const [reply] = await node.insist([setPriority(from)]).catch((error: unknown) => [error])
+      if (!(reply instanceof Error)) return []
+      return [`replica-priority of ${formatAddress(node.address)} is ${to} (was ${from}) (${reply.message})`]
     })
     return (await Promise.all(left)).flat()
   }

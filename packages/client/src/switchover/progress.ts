@@ -16,7 +16,7 @@ export type SwitchoverStep =
   | { readonly type: 'accepted'; readonly sentinel: string }
   /** The replica says that it is master. */
   | { readonly type: 'promoted'; readonly to: Address }
-  /** The old master follows the new one, and has answered what it held back with READONLY. */
+  /** The old master follows the new one, has disconnected its clients, and is no longer paused. */
   | { readonly type: 'released'; readonly pausedMs: number }
   /** A majority of the sentinels names the new master. */
   | { readonly type: 'confirmed' }
@@ -41,6 +41,6 @@ export interface Switchover {
    * old one in about ten seconds.
    */
   readonly sealed: boolean
-  /** Descriptions of settings that could not be restored. Empty unless a server failed during the switchover. */
+  /** Descriptions of settings that could not be restored and replicas that could not be repointed, because a server failed. */
   readonly left: readonly string[]
 }

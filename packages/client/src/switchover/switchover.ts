@@ -1,23 +1,27 @@
 import { type Address, formatAddress, sameAddress } from '../base/address.js'
 import { type Clock, queueMicrotask } from '../base/clock.js'
+import { reasonOf } from '../base/excerpt.js'
 import { sleep } from '../base/sleep.js'
 import { unlessAborted } from '../base/unless-aborted.js'
+import { warnOnce } from '../base/warn.js'
 import { within } from '../base/within.js'
 import type { Access } from '../connection/access.js'
 import { hasInherited } from '../replication/lineage.js'
+import { hasFailoverHook } from '../sentinels/answer.js'
 import { type HistoryPoint, isSuccessor } from '../server/replication.js'
-import { AdminConnection } from './admin.js'
-import { CATCH_UP_MS, Candidates, FOLLOW_MS } from './catch-up.js'
-import { type Demoted, demote } from './demote.js'
+import { AdminConnection, type NodeAt } from './admin.js'
+import { epochToAnnounce } from './announce.js'
+import { CATCH_UP_MS, catchUp, FOLLOW_MS } from './catch-up.js'
 import { disconnectClients, drainClients } from './disconnect.js'
 import { overtaken, SwitchoverRefusedError, timedOut } from './errors.js'
 import { askReplication, inspectReplicas, type ReplicaReport } from './inspect.js'
-import { chooseLeader } from './leader.js'
+import { chooseLeader, type SentinelReport } from './leader.js'
 import { readSwitchoverOptions, type SwitchoverOptions, type SwitchoverRequest } from './options.js'
 import { reserveOf, tooLittleTime } from './preflight.js'
-import { connectToMaster, type Prepared, prepare } from './prepare.js'
+import { type Prepared, prepare } from './prepare.js'
 import { ChangedPriorities, raiseOthers } from './priorities.js'
 import type { OnWait, Switchover, SwitchoverStep } from './progress.js'
+import { type Promoted, repoint, survey } from './repoint.js'
 import { SwitchoverSentinels } from './sentinels.js'
 import { nextStep } from './stalled.js'
 import { WritePause } from './write-pause.js'
@@ -31,48 +35,37 @@ const OVERDUE_MS = 1000
 const SENTINEL_POLL_MS = 200
 const REPLICA_POLL_MS = 3
 
-/** A sentinel closes a replica's connections as it promotes it, so a lost one is reopened quickly. */
-const RECONNECT_MS = 5
-
 /** The leader aborts after its `failover-timeout`. The switchover waits this much longer to hear of that. */
 const ABORT_GRACE_MS = 5000
 
-/** The leader notices a promotion within a second and then announces it. After this long another sentinel is asked. */
-const ANNOUNCEMENT_MS = 2500
+/** The leader notices a promotion within a second and then announces it. After this long it is taken for dead. */
+const ANNOUNCEMENT_MS = 2000
+
+/** Clients wait for the repointing, so that waits only this long for an announcement by the hook or by this process. */
+const EARLY_ANNOUNCEMENT_MS = 250
+
+/** Covers the round trips that disconnect the paused clients. */
+const RELEASE_MS = 200
 
 /** The confirmation gets at least this long, even past `timeoutMs`: the old master's clients are dismissed only after it. */
 const CONFIRMATION_MS = 6000
 
-interface Promotion {
-  readonly replica: ReplicaReport
-  /** Whether it has everything that the old master had when it was paused. */
-  readonly hasAll: boolean
-}
-
 /** Why a promotion is no longer waited for. `unknown`: the sentinels never said, or there is no pause left to keep. */
 type NoPromotion = 'aborted' | 'replaced' | 'unknown'
 
-const ignore: OnWait = () => {}
-
 /** A planned failover that loses nothing. `access` is `undefined` for a client without sentinels. */
-export const switchover = (
-  access: Access | undefined,
-  options: SwitchoverOptions = {},
-  onWait: OnWait = ignore,
-): Promise<Switchover> => running(access, options, onWait, (run) => run.run())
+export const switchover = (access?: Access, options?: SwitchoverOptions, onWait?: OnWait): Promise<Switchover> =>
+  running((run) => run.run(), access, options, onWait)
 
 /** Runs every step before the first change, and rejects if a switchover would be refused. */
-export const rehearse = (
-  access: Access | undefined,
-  options: SwitchoverOptions = {},
-  onWait: OnWait = ignore,
-): Promise<void> => running(access, options, onWait, (run) => run.rehearse())
+export const rehearse = (access?: Access, options?: SwitchoverOptions, onWait?: OnWait): Promise<void> =>
+  running((run) => run.rehearse(), access, options, onWait)
 
 const running = async <T>(
-  access: Access | undefined,
-  options: SwitchoverOptions,
-  onWait: OnWait,
   action: (run: Run) => Promise<T>,
+  access: Access | undefined,
+  options: SwitchoverOptions = {},
+  onWait: OnWait = () => {},
 ): Promise<T> => {
   const request = readSwitchoverOptions(options)
   if (access === undefined) {
@@ -91,7 +84,7 @@ const running = async <T>(
   return unlessAborted(work, run.overdue.signal)
 }
 
-/** One switchover: prepare, steer, pause, catch up, request the failover, await the promotion, demote, confirm. */
+/** One switchover. It follows the sequence in docs/server-scripts.md, beside the hook if there is one. */
 class Run {
   /** Aborted when `timeoutMs` is over after a sentinel was asked. The call then rejects, and the work goes on. */
   readonly overdue = new AbortController()
@@ -100,7 +93,8 @@ class Run {
   readonly #request: SwitchoverRequest
   readonly #onWait: OnWait
   readonly #sentinels: SwitchoverSentinels
-  readonly #priorities: ChangedPriorities
+  readonly #priorities = new ChangedPriorities()
+  readonly #nodes = new Map<string, AdminConnection>()
   readonly #startedAt: number
   /** When `timeoutMs` is over. */
   readonly #deadline: number
@@ -110,6 +104,7 @@ class Run {
   readonly #cancelled: AbortSignal
   readonly #listenerErrors: unknown[] = []
   #stopTimer: () => void
+  #hasAnnounced = false
 
   constructor(access: Access, request: SwitchoverRequest, onWait: OnWait) {
     const { clock } = access.settings
@@ -119,7 +114,6 @@ class Run {
     this.#request = request
     this.#onWait = onWait
     this.#sentinels = new SwitchoverSentinels(access)
-    this.#priorities = new ChangedPriorities(access)
     this.#startedAt = clock.now()
     this.#deadline = this.#startedAt + timeoutMs
     this.#beginBy = this.#deadline - reserveOf(timeoutMs)
@@ -129,25 +123,35 @@ class Run {
   }
 
   async rehearse(): Promise<void> {
-    using old = await this.#connect()
-    await this.#prepare(old)
+    await this.#prepare()
     this.#checkMayBegin()
   }
 
+  async #prepare(): Promise<Prepared> {
+    const servers = { access: this.#access, sentinels: this.#sentinels, nodeAt: this.#nodeAt }
+    const request = { to: this.#request.to, waitUntil: this.#beginBy - SWITCH_MS, onWait: this.#onWait }
+    const prepared = await prepare({ ...servers, ...request }, this.#cancelled)
+    const candidates = prepared.candidates.map(({ address }) => address)
+    this.#report({ type: 'planned', from: prepared.master, candidates })
+    return prepared
+  }
+
   async run(): Promise<Switchover> {
-    using old = await this.#connect()
-    const prepared = await this.#prepare(old)
+    const prepared = await this.#prepare()
     const { leader } = prepared
-    using candidates = await Candidates.open(prepared.candidates, this.#access)
+    const old = this.#nodeAt(prepared.master)
+    const candidates = prepared.candidates.map(({ address }) => this.#nodeAt(address))
+    const limit = { clock: this.#clock, signal: this.#cancelled }
     let pause: WritePause | undefined
     let pausedAt: HistoryPoint
     try {
       await this.#steer(prepared)
-      await candidates.reach(old, FOLLOW_MS, this.#cancelled)
+      await catchUp(old, candidates, { ...limit, ms: FOLLOW_MS })
       this.#checkMayBegin()
-      pause = await WritePause.begin(old, this.#access, leader.downAfterMs)
+      pause = new WritePause(old, this.#clock, leader.downAfterMs)
+      await pause.begin()
       this.#report({ type: 'paused' })
-      pausedAt = await candidates.reach(old, CATCH_UP_MS, this.#cancelled)
+      pausedAt = await catchUp(old, candidates, { ...limit, ms: CATCH_UP_MS })
       this.#report({ type: 'caught-up' })
       this.#checkMayBegin()
       await pause.prolong()
@@ -156,24 +160,27 @@ class Run {
       await this.#sentinels.begin(leader.sentinel)
     } catch (error) {
       await pause?.end()
-      pause?.[Symbol.dispose]()
-      this.#report({ type: 'undone', left: await this.#priorities.restore({ rewrite: false }) })
+      this.#report({ type: 'undone', left: await this.#priorities.restore() })
       throw error
     }
     this.#report({ type: 'accepted', sentinel: leader.sentinel })
 
     // The request cannot be withdrawn, so the master stays paused until it is demoted or no promotion can follow, even
     // when the caller's time is over.
-    using kept = pause
-    const outcome = await this.#awaitPromotion(prepared, kept, pausedAt)
-    if (typeof outcome === 'string') throw await this.#giveUp(outcome, prepared, kept)
-    // Without `await`, the connections would be closed before the switchover is complete.
-    return await this.#complete(outcome, prepared, kept)
+    try {
+      const promoted = await this.#awaitPromotion(prepared, pause, pausedAt)
+      if (typeof promoted === 'string') throw await this.#giveUp(promoted, prepared, pause)
+      this.#report({ type: 'promoted', to: promoted.address })
+      return await this.#complete(promoted, prepared, pause, hasInherited(promoted.info, pausedAt) && pause.isSealed)
+    } finally {
+      pause.abandon()
+    }
   }
 
   /** Errors of `onProgress` are thrown only now: an uncaught one may end the process while the master is paused. */
   end(): void {
     this.#stopTimer()
+    for (const node of this.#nodes.values()) node.close()
     for (const error of this.#listenerErrors) {
       queueMicrotask(() => {
         throw error
@@ -210,33 +217,17 @@ class Run {
     )
   }
 
-  #connect(): Promise<AdminConnection> {
-    this.#onWait('the sentinels and the master to reply')
-    return connectToMaster(this.#access, this.#cancelled)
-  }
-
-  async #prepare(master: AdminConnection): Promise<Prepared> {
-    const { to } = this.#request
-    const waitUntil = this.#beginBy - SWITCH_MS
-    const preparation = {
-      access: this.#access,
-      sentinels: this.#sentinels,
-      to,
-      master,
-      waitUntil,
-      onWait: this.#onWait,
-    }
-    const prepared = await prepare(preparation, this.#cancelled)
-    const candidates = prepared.candidates.map(({ address }) => address)
-    this.#report({ type: 'planned', from: prepared.master, candidates })
-    return prepared
+  readonly #nodeAt: NodeAt = (address) => {
+    const node = this.#nodes.get(formatAddress(address)) ?? new AdminConnection(address, this.#access)
+    this.#nodes.set(formatAddress(address), node)
+    return node
   }
 
   async #steer({ changes, candidates, leader }: Prepared): Promise<void> {
     const [target] = candidates
     if (changes.length === 0 || target === undefined) return
     this.#onWait('the sentinels to notice the new replica priorities')
-    await this.#priorities.apply(changes)
+    await this.#priorities.apply(changes, this.#nodeAt)
     await this.#sentinels.hear(leader.sentinel, changes, this.#cancelled)
     this.#report({ type: 'steered', to: target.address })
   }
@@ -245,7 +236,7 @@ class Run {
     prepared: Prepared,
     pause: WritePause,
     pausedAt: HistoryPoint,
-  ): Promise<Promotion | NoPromotion> {
+  ): Promise<Promoted | NoPromotion> {
     this.#onWait('the promotion')
     const over = new AbortController()
     try {
@@ -263,18 +254,10 @@ class Run {
    * Resolves once the replica is a master whose history continues that of the old one; any other master is ignored. It
    * rejects only with the reason of `signal`.
    */
-  async #pollReplica(replica: ReplicaReport, pausedAt: HistoryPoint, signal: AbortSignal): Promise<Promotion> {
-    for (;;) {
-      try {
-        using connection = await AdminConnection.open(replica.address, this.#access)
-        for (;;) {
-          const info = await askReplication(connection)
-          if (isSuccessor(info, pausedAt.history)) return { replica, hasAll: hasInherited(info, pausedAt) }
-          await sleep(this.#clock, REPLICA_POLL_MS, signal)
-        }
-      } catch {
-        await sleep(this.#clock, RECONNECT_MS, signal)
-      }
+  async #pollReplica(replica: ReplicaReport, pausedAt: HistoryPoint, signal: AbortSignal): Promise<Promoted> {
+    for (; ; await sleep(this.#clock, REPLICA_POLL_MS, signal)) {
+      const info = await askReplication(this.#nodeAt(replica.address)).catch(() => undefined)
+      if (info && isSuccessor(info, pausedAt.history)) return { ...replica, info }
     }
   }
 
@@ -286,14 +269,14 @@ class Run {
     signal: AbortSignal,
   ): Promise<NoPromotion> {
     const clock = this.#clock
-    const asked = [leader.sentinel]
+    const asked = new Set([leader.sentinel])
     let askedAt = clock.now()
-    const limit = askedAt + leader.failoverTimeoutMs + ABORT_GRACE_MS
+    const limit = askedAt + Number(leader.record['failover-timeout']) + ABORT_GRACE_MS
     await sleep(clock, OVERDUE_MS, signal)
-    while (clock.now() < (pause.isHeld ? Math.max(limit, this.#deadline) : this.#deadline)) {
-      const statuses = await this.#sentinels.failoverStatuses()
+    while (clock.now() < (pause.remainingMs > 0 ? Math.max(limit, this.#deadline) : this.#deadline)) {
+      const { reports } = await this.#sentinels.reports()
       signal.throwIfAborted()
-      const step = nextStep({ master, asked, waitedMs: clock.now() - askedAt, statuses })
+      const step = nextStep({ master, asked, waitedMs: clock.now() - askedAt, reports })
       if (step.type === 'aborted' || step.type === 'replaced') {
         // A promotion that has just happened is reported by the replica itself within this time.
         await sleep(clock, step.type === 'replaced' ? OVERDUE_MS : SENTINEL_POLL_MS, signal)
@@ -306,7 +289,7 @@ class Run {
         await within(hearing, (late) => this.#sentinels.hear(step.sentinel, changes, late)).catch(() => {})
         signal.throwIfAborted()
         await this.#sentinels.begin(step.sentinel).catch(() => {})
-        asked.push(step.sentinel)
+        asked.add(step.sentinel)
         askedAt = clock.now()
       }
       await sleep(clock, SENTINEL_POLL_MS, signal)
@@ -316,10 +299,10 @@ class Run {
 
   /** Promotes the leader's own choice, if it has all the data. The leader then sees a master there and goes on. */
   async #promote(replica: Address, pausedAt: HistoryPoint, signal: AbortSignal): Promise<void> {
-    using connection = await AdminConnection.open(replica, this.#access)
-    const { history, offset } = await askReplication(connection)
+    const node = this.#nodeAt(replica)
+    const { history, offset } = await askReplication(node)
     signal.throwIfAborted()
-    if (history === pausedAt.history && offset >= pausedAt.offset) await connection.ask('REPLICAOF', 'NO', 'ONE')
+    if (history === pausedAt.history && offset >= pausedAt.offset) await node.tell([['REPLICAOF', 'NO', 'ONE']])
   }
 
   /** Cleans up after a failover without a verified promotion, and returns the error for the caller. */
@@ -328,13 +311,14 @@ class Run {
       const limit = { clock: this.#clock, ms: CONFIRMATION_MS }
       await within(limit, (signal) => this.#sentinels.successorOf(master, signal)).catch(() => {})
       await disconnectClients(pause)
-      await this.#priorities.restore({ rewrite: true })
+      await this.#priorities.restore()
+      await this.#save([])
       return timedOut(
         `the sentinels have replaced ${formatAddress(master)} with a node that could not be verified from here: its clients were disconnected, and the sentinels will demote it; check switchmaster status`,
       )
     }
     await pause.end()
-    this.#report({ type: 'undone', left: await this.#priorities.restore({ rewrite: false }) })
+    this.#report({ type: 'undone', left: await this.#priorities.restore() })
     return timedOut(
       why === 'aborted'
         ? 'the sentinels aborted the failover before a replica was promoted: the master accepts writes again and no ' +
@@ -344,85 +328,141 @@ class Run {
     )
   }
 
-  async #complete(
-    { replica: promoted, hasAll }: Promotion,
-    prepared: Prepared,
-    pause: WritePause,
-  ): Promise<Switchover> {
-    this.#report({ type: 'promoted', to: promoted.address })
-
-    // A master that may have more than the new one is left to the sentinels, and stays paused until they name the new one.
-    const sealed = hasAll && pause.isSealed
-    const demoted = sealed ? await this.#demote(promoted, prepared, pause) : undefined
-    const released = demoted instanceof Error || demoted?.type !== 'released' ? undefined : demoted
-    const releasedMs = released && pause.elapsedMs
-    if (releasedMs !== undefined) this.#report({ type: 'released', pausedMs: releasedMs })
+  /** A master that is not `sealed` may have more than the new one. It is left to the sentinels, and its clients are disconnected. */
+  async #complete(promoted: Promoted, prepared: Prepared, pause: WritePause, sealed: boolean): Promise<Switchover> {
+    const { master, leader } = prepared
+    const old = this.#nodeAt(master)
+    const replicas = [...prepared.replicas, ...prepared.hidden]
+      .filter(({ address, info }) => info && address !== promoted.address)
+      .map(({ address }) => this.#nodeAt(address))
+    let pausedMs: number | undefined
+    const onUnpaused = (): void => {
+      if (pausedMs !== undefined) return
+      pausedMs = pause.elapsedMs
+      this.#report({ type: 'released', pausedMs })
+    }
 
     this.#onWait('a majority of the sentinels to confirm the new master')
-    const named = await this.#awaitConfirmation(promoted, prepared.master)
-    const left = [...(released?.left ?? []), ...(await this.#priorities.restore({ rewrite: true }))]
-    if (named instanceof Error) throw named
-    if (released)
-      await drainClients(pause, this.#clock, this.#deadline - OVERDUE_MS).catch(() => disconnectClients(pause))
-    const isDisconnected = !released && (await disconnectClients(pause))
-    if (demoted instanceof Error) throw demoted
-    if (demoted?.type === 'writable' && isDisconnected) await pause.end()
-    if (!sameAddress(named, promoted.address)) throw overtaken(promoted.address, named)
+    const early = sealed ? await this.#announce(promoted, leader, [old, ...replicas]) : 'rival'
+    const confirmation = this.#awaitConfirmation(promoted, leader)
+    const patienceMs = early === 'announced' || hasFailoverHook(leader) ? EARLY_ANNOUNCEMENT_MS : 0
+    const soon = await (early === 'rival' ? confirmation : this.#atMost(patienceMs, confirmation))
+    const mayRepoint = sealed && !(soon instanceof Error)
+    if (mayRepoint) for (const node of replicas) repoint(node, promoted, false).catch(() => {})
+    const failure = mayRepoint ? await this.#demote(promoted, old, pause) : undefined
+    const isDemoted = mayRepoint && !failure
+    const cleaned = confirmation.then((confirmed) => this.#cleanUp(promoted, confirmed === true ? replicas : []))
+
+    if (isDemoted) {
+      // The pause must not expire on waiting scripts, which a replica would start, nor silence the node for `down-after`.
+      const holdMs = Math.min(pause.remainingMs, leader.downAfterMs - pause.elapsedMs) - RELEASE_MS
+      if (!(await this.#atMost(Math.max(0, holdMs), confirmation)) && !(await pause.isReadOnly())) await confirmation
+      await drainClients(pause, this.#clock, this.#deadline - OVERDUE_MS, onUnpaused).then(
+        ([refusal]) =>
+          refusal && warnOnce('SWITCHMASTER_SWITCHOVER_DENIED', `In a switchover, ${refusal}. See docs/acl.md.`),
+        () => disconnectClients(pause),
+      )
+    }
+    const confirmed = await confirmation
+    // The drain spares connections that are newer than the demotion, but the sentinels may have sent those here.
+    if (!isDemoted || (!soon && (await pause.isReadOnly()))) await disconnectClients(pause)
+    pausedMs ??= pause.elapsedMs
+    const left = await cleaned
+    await this.#save(isDemoted ? [old, ...replicas] : replicas)
+    if (confirmed !== true) throw confirmed
+    if (failure) throw failure
     this.#report({ type: 'confirmed' })
-    const pausedMs = releasedMs ?? pause.elapsedMs
-    return { from: prepared.master, to: promoted.address, pausedMs, tookMs: this.#elapsedMs, sealed, left }
+    return { from: master, to: promoted.address, pausedMs, tookMs: this.#elapsedMs, sealed, left }
   }
 
-  #demote(promoted: ReplicaReport, { master, config }: Prepared, pause: WritePause): Promise<Demoted | Error> {
-    return demote(pause, promoted.announced, config, this.#clock).catch((cause: unknown) =>
-      timedOut(
-        `${formatAddress(promoted.address)} was promoted, but the old master ${formatAddress(master)} ` +
-          `could not be demoted (${cause instanceof Error ? cause.message : cause}): stop it, because any writes ` +
-          'that it accepts will be lost',
-        cause,
-      ),
+  /** Resolves with `undefined` if the work fails or takes longer. */
+  #atMost<T>(ms: number, work: Promise<T>): Promise<T | undefined> {
+    return within({ clock: this.#clock, ms }, (signal) => unlessAborted(work, signal)).catch(() => undefined)
+  }
+
+  /** Verifies the nodes, and announces the promotion in the leader's place if nothing speaks against that. */
+  async #announce(
+    promoted: Promoted,
+    before: SentinelReport,
+    nodes: readonly AdminConnection[] | 'overdue',
+  ): Promise<'announced' | 'rival' | 'leader'> {
+    const ms = this.#access.watch.withLatency(EARLY_ANNOUNCEMENT_MS)
+    const verify = async (node: AdminConnection): Promise<Address[]> =>
+      ['ready', 'follows'].includes(`${await this.#atMost(ms, survey(node, promoted))}`) ? [node.address] : []
+    const asked = this.#atMost(ms, this.#sentinels.voters(before))
+    const verified = nodes === 'overdue' ? nodes : (await Promise.all(nodes.map(verify))).flat()
+    const voters = (await asked) ?? []
+    const epoch = epochToAnnounce({ before, promoted: promoted.address, voters, verified })
+    if (typeof epoch === 'string') return epoch
+    this.#sentinels.announce(voters, promoted.announced, epoch)
+    this.#hasAnnounced = true
+    return 'announced'
+  }
+
+  /** Resolves with the error if it fails. After a break in the pause, the master may have writes that it would discard. */
+  async #demote(promoted: Promoted, old: AdminConnection, pause: WritePause): Promise<Error | undefined> {
+    const deadline = this.#clock.now() + SWITCH_MS
+    let cause: unknown = new Error('it may have accepted writes that the new master does not have')
+    for (; pause.isSealed && this.#clock.now() < deadline; await sleep(this.#clock, SENTINEL_POLL_MS)) {
+      cause = await repoint(old, promoted, true).catch((error: unknown) => error)
+      if (cause === undefined) return undefined
+    }
+    if (await pause.isReadOnly()) return undefined
+    return timedOut(
+      `${formatAddress(promoted.address)} was promoted, but the old master ${formatAddress(old.address)} could not be ` +
+        `demoted (${reasonOf(cause)}): stop it, because any writes that it accepts will be lost`,
+      cause,
     )
   }
 
-  /**
-   * Waits for a majority of the sentinels to name a new master. That is the promoted replica, unless a simultaneous
-   * failover by another sentinel has overridden it.
-   */
-  #awaitConfirmation(promoted: ReplicaReport, oldMaster: Address): Promise<Address | Error> {
+  /** Resolves with what is left. After this process's announcement, nobody else repoints a replica before `failover-timeout`. */
+  async #cleanUp(promoted: Promoted, replicas: readonly AdminConnection[]): Promise<string[]> {
+    const strays = (this.#hasAnnounced ? replicas : []).map((node) =>
+      repoint(node, promoted, true).catch(
+        (error) => `${formatAddress(node.address)} was not repointed (${reasonOf(error)})`,
+      ),
+    )
+    return (await Promise.all([this.#priorities.restore(), ...strays])).flatMap((left) => left ?? [])
+  }
+
+  /** Comes last, because a slow disk blocks the node. The sentinel has saved the changed priorities, so they are saved again. */
+  async #save(repointed: readonly AdminConnection[]): Promise<void> {
+    const nodes = new Set([...repointed, ...this.#priorities.changed.keys()])
+    // It fails on a node without a file, which is harmless.
+    await Promise.allSettled([...nodes].map((node) => node.insist([['CONFIG', 'REWRITE']])))
+  }
+
+  /** Waits for a majority of the sentinels to name the promoted replica, and stands in for a leader that has failed. */
+  #awaitConfirmation(promoted: Promoted, before: SentinelReport): Promise<true | Error> {
     const clock = this.#clock
+    const late = `${formatAddress(promoted.address)} was promoted, but the sentinels did not confirm it in time`
     return within({ clock, ms: Math.max(CONFIRMATION_MS, this.#deadline - clock.now()) }, async (limit) => {
       const attempt = { clock, ms: ANNOUNCEMENT_MS, signal: limit }
-      for (let isFirst = true; ; isFirst = false) {
-        try {
-          return await within(attempt, (signal) => this.#sentinels.successorOf(oldMaster, signal))
-        } catch {
-          limit.throwIfAborted()
-        }
-        // A leader that has just sent its periodic hello announces the promotion only with the next one, two seconds later.
-        if (isFirst && (await this.#sentinels.anyNames(promoted.address))) continue
+      for (;;) {
+        const named = await within(attempt, (signal) => this.#sentinels.successorOf(before.master, signal)).catch(
+          () => {},
+        )
+        if (named) return sameAddress(named, promoted.address) || overtaken(promoted.address, named)
+        limit.throwIfAborted()
         // A failure here is retried after the next attempt, until no time is left.
-        await this.#askAnotherSentinel(promoted, oldMaster, limit).catch(() => {})
+        await this.#replaceLeader(promoted, before, limit).catch(() => {})
       }
-    }).catch((cause: unknown) =>
-      timedOut(
-        `${formatAddress(promoted.address)} was promoted, but the sentinels did not confirm it in time: check ` +
-          'switchmaster status',
-        cause,
-      ),
-    )
+    }).catch((cause: unknown) => timedOut(`${late}: check switchmaster status`, cause))
   }
 
-  /**
-   * If the leader fails before it announces the promotion, the other sentinels still name the old master. One of them
-   * is then asked to promote the same replica, which is a master already.
-   */
-  async #askAnotherSentinel(promoted: ReplicaReport, oldMaster: Address, signal: AbortSignal): Promise<void> {
-    const leader = chooseLeader(await this.#sentinels.reports(), oldMaster)
-    const replicas = await inspectReplicas(leader.replicas, this.#access)
+  /** A user who may not announce the promotion asks another sentinel to promote the same node instead. */
+  async #replaceLeader(promoted: Promoted, before: SentinelReport, signal: AbortSignal): Promise<void> {
+    const info = await askReplication(this.#nodeAt(promoted.address)).catch(() => undefined)
+    if (info?.role !== 'slave' && (await this.#announce(promoted, before, 'overdue')) !== 'leader') return
+    const answers = await this.#sentinels.reports()
+    // A sentinel that knows the new master tells the others with its next periodic hello.
+    if (answers.reports.some(({ master }) => sameAddress(master, promoted.address))) return
+    const leader = chooseLeader(answers, before.master)
+    const replicas = await inspectReplicas(leader.replicas, this.#nodeAt)
     const target = replicas.find(({ address }) => sameAddress(address, promoted.address))
     if (target === undefined) return
     const changes = raiseOthers(target, replicas)
-    await this.#priorities.apply(changes)
+    await this.#priorities.apply(changes, this.#nodeAt)
     await this.#sentinels.hear(leader.sentinel, changes, signal)
     await this.#sentinels.begin(leader.sentinel)
   }

@@ -1,4 +1,4 @@
-import { formatAddress, sameAddress } from '../base/address.js'
+import { type Address, formatAddress, sameAddress } from '../base/address.js'
 import { hasFlag } from '../sentinels/answer.js'
 import type { HistoryPoint } from '../server/replication.js'
 import type { ReplicaReport } from './inspect.js'
@@ -16,6 +16,13 @@ export const wakeOf = (replicas: readonly ReplicaReport[], { history }: HistoryP
   return undefined
 }
 
+/** After a switch, the sentinels reconnect to every node, and the replicas to the new master. */
+const SETTLING_MS = 3000
+
+/** Whether this sentinel has only just switched to that master, or still repoints the replicas to it. */
+export const isSettling = ({ master, claim, masterForMs = 0, doubt }: SentinelReport, current: Address): boolean =>
+  sameAddress(master, current) && !doubt && claim.epoch > 0 && masterForMs < SETTLING_MS
+
 /**
  * The sentinels that have not seen yet that a former master is a replica by now: they ask every ten seconds. One of them
  * that hears "master" there the next time, from the node that a switchover has just promoted, takes it for the same old
@@ -27,7 +34,7 @@ export const unawareOf = (
 ): readonly string[] => {
   const demoted = replicas.filter(({ info }) => info?.role === 'slave')
   return reports.flatMap((report) =>
-    report.type === 'fit' &&
+    !report.objection &&
     report.replicas.some(
       (listed) =>
         // One that is merely `disconnected` is about to ask: a demotion closes all connections.

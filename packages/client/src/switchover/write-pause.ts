@@ -1,7 +1,7 @@
 import type { Clock } from '../base/clock.js'
-import type { Access } from '../connection/access.js'
+import { sleep } from '../base/sleep.js'
 import type { Commands } from '../server/exchange.js'
-import { AdminConnection } from './admin.js'
+import type { AdminConnection } from './admin.js'
 import { commandRefused } from './errors.js'
 
 /**
@@ -23,46 +23,40 @@ const RENEWALS = 6
  * Writes held back by a master (CLIENT PAUSE WRITE, Redis 6.2), for as long as this process lives and wants it. Reads go
  * on, replication goes on.
  */
-export class WritePause implements Disposable {
-  #connection: AdminConnection
-  #turn: Promise<unknown> = Promise.resolve()
-  readonly #access: Access
+export class WritePause {
+  readonly #node: AdminConnection
+  readonly #clock: Clock
   #leaseMs: number
   readonly #startedAt: number
   #sealed = true
   #heldUntil: number
-  #renewal: Promise<void> | undefined
-  #stopRenewing: () => void = () => {}
+  readonly #abandoned = new AbortController()
 
-  private constructor(connection: AdminConnection, access: Access, downAfterMs: number) {
-    this.#connection = connection
-    this.#access = access
+  constructor(node: AdminConnection, clock: Clock, downAfterMs: number) {
+    this.#node = node
+    this.#clock = clock
     this.#leaseMs = leaseFor(downAfterMs)
-    this.#startedAt = this.#clock.now()
+    this.#startedAt = clock.now()
     this.#heldUntil = this.#startedAt + this.#leaseMs
   }
 
-  static async begin(connection: AdminConnection, access: Access, downAfterMs: number): Promise<WritePause> {
-    const pause = new WritePause(connection, access, downAfterMs)
-    const [reply] = await connection.tell([pause.#command]).catch(async (error: unknown) => {
-      // It may be the answer that was lost.
-      await pause.end()
-      pause[Symbol.dispose]()
-      throw error
+  /** If it rejects, the master may be paused all the same. */
+  async begin(): Promise<void> {
+    await this.#renew().finally(() => {
+      // From here on, keeping or ending the pause matters more than the lock.
+      this.#node.mayConnect = true
     })
-    if (reply instanceof Error) throw commandRefused('CLIENT PAUSE WRITE', reply)
-    pause.#schedule()
-    return pause
+    this.#keep().catch(() => {})
   }
 
-  /** Whether it holds now. */
-  get isHeld(): boolean {
-    return this.#clock.now() < this.#heldUntil
+  /** How long it holds without another renewal. */
+  get remainingMs(): number {
+    return this.#heldUntil - this.#clock.now()
   }
 
   /** Whether it has held without a break until now. */
   get isSealed(): boolean {
-    return this.#sealed && this.isHeld
+    return this.#sealed && this.remainingMs > 0
   }
 
   get elapsedMs(): number {
@@ -77,63 +71,41 @@ export class WritePause implements Disposable {
 
   /** Stops renewing it and leaves it to run out: somebody else may have paused the same master. */
   abandon(): void {
-    this.#stopRenewing()
+    this.#abandoned.abort()
   }
 
   /** Lets writes go on. Where the master cannot be told, the pause runs out by itself. */
   async end(): Promise<void> {
     this.abandon()
-    const unpause = () => this.tell([['CLIENT', 'UNPAUSE']])
-    await unpause()
-      .catch(unpause)
-      .catch(() => {})
+    await this.#node.insist([['CLIENT', 'UNPAUSE']]).catch(() => {})
   }
 
-  /**
-   * Sends commands to the master in order with the renewals, so that none of those can overtake the end of the pause. It
-   * reconnects first where the connection was lost.
-   */
+  /** Sends commands to the master in order with the renewals, so that none of those can overtake the end of the pause. */
   tell(commands: Commands): Promise<unknown[]> {
-    const replies = this.#turn.then(async () => {
-      if (this.#connection.isClosed) {
-        this.#connection = await AdminConnection.open(this.#connection.address, this.#access)
-      }
-      return this.#connection.tell(commands)
-    })
-    this.#turn = replies.catch(() => {})
-    return replies
+    return this.#node.tell(commands)
   }
 
-  [Symbol.dispose](): void {
-    this.abandon()
-    void this.#turn.then(() => this.#connection[Symbol.dispose]())
+  /** Whether the node is known to refuse writes without a pause. */
+  async isReadOnly(): Promise<boolean> {
+    const [info] = await this.#node.insist([['INFO', 'replication']]).catch(() => [])
+    return /^(?:slave|replica)_read_only:1/m.test(String(info))
   }
 
-  get #clock(): Clock {
-    return this.#access.settings.clock
-  }
-
-  get #command(): readonly string[] {
-    return ['CLIENT', 'PAUSE', String(Math.round(this.#leaseMs)), 'WRITE']
-  }
-
-  #schedule(): void {
-    this.#stopRenewing = this.#clock.after(this.#leaseMs / RENEWALS, () => {
-      // A renewal that fails shows in `isHeld`. Renewals do not pile up behind a master that does not answer.
-      this.#renewal ??= this.#renew()
-        .catch(() => {})
-        .finally(() => {
-          this.#renewal = undefined
-        })
-      this.#schedule()
-    })
+  /** It ends at the demotion, after which the hook may release the node. A renewal that fails shows in `remainingMs`. */
+  async #keep(): Promise<void> {
+    const { signal } = this.#abandoned
+    for (;;) {
+      await sleep(this.#clock, this.#leaseMs / RENEWALS, signal)
+      if ((await this.isReadOnly()) || signal.aborted) return
+      await this.#renew().catch(() => {})
+    }
   }
 
   async #renew(): Promise<void> {
-    const askedAt = this.#clock.now()
+    const [askedAt, leaseMs] = [this.#clock.now(), this.#leaseMs]
     this.#sealed &&= askedAt < this.#heldUntil
-    const [reply] = await this.tell([this.#command])
+    const [reply] = await this.tell([['CLIENT', 'PAUSE', String(Math.round(leaseMs)), 'WRITE']])
     if (reply instanceof Error) throw commandRefused('CLIENT PAUSE WRITE', reply)
-    this.#heldUntil = askedAt + this.#leaseMs
+    this.#heldUntil = askedAt + leaseMs
   }
 }

@@ -147,10 +147,6 @@ export const watching = ({ sentinels }: Observation): ReadonlyArray<Address & { 
     seen.type === 'answered' && seen.watches ? [{ host, port, says: seen.watches }] : [],
   )
 
-/** Sentinel shows only the path of its script, so the hook is recognized by its file name. */
-export const hasFailoverHook = ({ record }: Watched): boolean =>
-  record['notification-script']?.split('/').at(-1) === 'failover-hook.sh'
-
 /**
  * The scripts' `start_server` spells the path with the first prefix, because a setting would outlast them in the file.
  * Pods of earlier releases have the second.

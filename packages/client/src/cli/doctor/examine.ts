@@ -3,7 +3,7 @@ import { systemClock as clock } from '../../base/clock.js'
 import { reasonOf } from '../../base/excerpt.js'
 import { sleep } from '../../base/sleep.js'
 import type { ResolvedOnce } from '../../options/once.js'
-import { asRecord, asRecords } from '../../sentinels/answer.js'
+import { asRecord, asRecords, hasFailoverHook } from '../../sentinels/answer.js'
 import { type Fields, numberIn, parseInfo } from '../../server/info.js'
 import { authCommand } from '../../server/side-connection.js'
 import { replicationLogin } from '../../switchover/preflight.js'
@@ -11,7 +11,6 @@ import { askNode, clockAhead, isForbidden, nameOf, refusedOf } from '../cluster/
 import {
   answering,
   type Examined,
-  hasFailoverHook,
   type MissingRules,
   type NodeSeen,
   type Observation,

@@ -1,12 +1,6 @@
 import { type Address, formatAddress } from '../../base/address.js'
-import {
-  answering,
-  type Examined,
-  hasFailoverHook,
-  type Observation,
-  type SentinelWord,
-  watching,
-} from '../cluster/observation.js'
+import { hasFailoverHook } from '../../sentinels/answer.js'
+import { answering, type Examined, type Observation, type SentinelWord, watching } from '../cluster/observation.js'
 import { masterNode } from '../cluster/standing.js'
 import { MOST_PEERS } from './examine.js'
 import type { Prediction } from './prediction/predict.js'

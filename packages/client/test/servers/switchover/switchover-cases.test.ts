@@ -150,8 +150,6 @@ it('a second caller is told that one is under way, and does not disturb it', asy
   const refused = outcomes.flatMap((outcome) => (outcome.status === 'rejected' ? [outcome.reason] : []))
   expect(done).toEqual([expect.objectContaining({ sealed: true })])
   expect(refused.map(codeOf)).toEqual(['FAILOVER_IN_PROGRESS'])
-  // The leader goes on for a while after everybody knows the new master.
-  expect(codeOf(await rejection(one.switchover()))).toBe('FAILOVER_IN_PROGRESS')
 })
 
 it.each(['planned', 'steered', 'paused', 'caught-up'] as const)(
@@ -212,7 +210,7 @@ it('a process that dies in the middle leaves writes held back for no more than t
   expect(await redis.switchover()).toMatchObject({ sealed: true })
 })
 
-it('a leader that dies after the promotion is replaced by another sentinel, for the same replica', async () => {
+it('a leader that dies after the promotion does not keep the sentinels from naming that replica', async () => {
   await using redis = clientOf()
   let leader: LocalNode | undefined
   const done = await redis.switchover({

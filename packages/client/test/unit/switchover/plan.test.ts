@@ -1,11 +1,12 @@
 import fc from 'fast-check'
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, vi } from 'vitest'
 import { MAX_LAG_BYTES } from '../../../src/replication/promotable.js'
 import type { ReplicationInfo } from '../../../src/server/replication.js'
+import type { AdminConnection } from '../../../src/switchover/admin.js'
 import { SwitchoverRefusedError } from '../../../src/switchover/errors.js'
 import type { ReplicaReport } from '../../../src/switchover/inspect.js'
 import { planSwitchover, type Situation } from '../../../src/switchover/plan.js'
-import { firstOf, isSteered, raiseOthers } from '../../../src/switchover/priorities.js'
+import { ChangedPriorities, isSteered, raiseOthers } from '../../../src/switchover/priorities.js'
 
 const at = (n: number) => ({ host: `10.0.0.${n}`, port: 6379 })
 
@@ -123,18 +124,14 @@ it('whatever the priorities, the sentinels choose a candidate once they have hea
   )
 })
 
-it('a replica that was changed twice gets back what it had first', () => {
-  const one = replica(1)
-  expect(
-    firstOf([
-      { replica: one, from: 100, to: 1 },
-      { replica: replica(2), from: 1, to: 2 },
-      { replica: one, from: 1, to: 3 },
-    ]),
-  ).toEqual([
-    { replica: one, from: 100, to: 3 },
-    { replica: replica(2), from: 1, to: 2 },
-  ])
+it('a replica that was changed twice gets back what it had first', async () => {
+  const tell = vi.fn(async () => ['OK'])
+  const node = { tell, insist: tell } as unknown as AdminConnection
+  const priorities = new ChangedPriorities()
+  await priorities.apply([{ replica: replica(1), from: 100, to: 1 }], () => node)
+  await priorities.apply([{ replica: replica(1), from: 1, to: 3 }], () => node)
+  expect(await priorities.restore()).toEqual([])
+  expect(tell).toHaveBeenLastCalledWith([['CONFIG', 'SET', 'replica-priority', '100']])
 })
 
 it('once the target is master, those that the sentinels could prefer go above it', () => {

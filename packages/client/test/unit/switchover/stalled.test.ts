@@ -1,27 +1,7 @@
 import { expect, it } from 'vitest'
-import type { Replica } from '../../../src/sentinels/answer.js'
 import { checkHiddenReplicas } from '../../../src/switchover/preflight.js'
-import { type FailoverStatus, nextStep } from '../../../src/switchover/stalled.js'
-
-const node = (n: number) => ({ host: `10.0.0.${n}`, port: 6379 })
-const [MASTER, A, B] = [node(1), node(2), node(3)]
-
-const listed = (address: typeof A, flags = 'slave'): Replica => ({
-  ...address,
-  status: flags === 'slave' ? 'up' : 'down',
-  offset: 0,
-  priority: 100,
-  record: { flags },
-})
-
-const idle = (more = {}): FailoverStatus => ({
-  master: MASTER,
-  isFailingOver: false,
-  isInTilt: false,
-  candidate: undefined,
-  replicas: [listed(A), listed(B)],
-  ...more,
-})
+import { nextStep } from '../../../src/switchover/stalled.js'
+import { A, B, idle, listed, MASTER } from './reports.js'
 
 const leading = idle({ isFailingOver: true, candidate: A })
 const aIsDown = listed(A, 'slave,s_down')
@@ -46,9 +26,9 @@ it.each([
 ])('a stalled failover where %s', (_, waitedMs, statuses, step) => {
   const stalled = {
     master: MASTER,
-    asked: ['s1'],
+    asked: new Set(['s1']),
     waitedMs,
-    statuses: new Map<string, FailoverStatus>(Object.entries(statuses)),
+    reports: Object.entries(statuses).map(([sentinel, report]) => ({ ...report, sentinel })),
   }
   expect(nextStep(stalled)).toEqual(step)
 })

@@ -2,6 +2,7 @@ import { expect, it } from 'vitest'
 import type { ReplicaReport } from '../../../src/switchover/inspect.js'
 import type { SentinelReport } from '../../../src/switchover/leader.js'
 import { unawareOf } from '../../../src/switchover/wake.js'
+import { idle } from './reports.js'
 
 const former = { host: '10.0.0.1', port: 6379 }
 
@@ -13,16 +14,10 @@ const replica = (role: 'master' | 'slave'): ReplicaReport => ({
   info: { role, linked: true, history: 'one', offset: 1, formerHistory: '', formerEnd: 0, priority: 100 },
 })
 
-const report = (flags: string, role: string): SentinelReport => ({
-  type: 'fit',
-  sentinel: 's1',
-  runId: 's1',
-  master: { host: '10.0.0.2', port: 6379 },
-  downAfterMs: 1000,
-  failoverTimeoutMs: 9000,
-  hiddenCount: 0,
-  replicas: [{ ...former, status: 'up', offset: 1, priority: 100, record: { flags, 'role-reported': role } }],
-})
+const report = (flags: string, role: string): SentinelReport =>
+  idle({
+    replicas: [{ ...former, status: 'up', offset: 1, priority: 100, record: { flags, 'role-reported': role } }],
+  })
 
 it('a sentinel may demote a replica that it has last seen as a master, unless it cannot reach it', () => {
   expect(unawareOf([replica('slave')], [report('slave', 'master')])).toEqual(['s1'])

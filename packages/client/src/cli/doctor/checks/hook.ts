@@ -1,4 +1,5 @@
-import { hasFailoverHook, watching } from '../../cluster/observation.js'
+import { hasFailoverHook } from '../../../sentinels/answer.js'
+import { watching } from '../../cluster/observation.js'
 import type { Check } from '../check.js'
 import { shellWord } from '../invocation.js'
 

@@ -1,6 +1,7 @@
 import { formatAddress } from '../../../base/address.js'
+import { hasFailoverHook } from '../../../sentinels/answer.js'
 import { numberIn } from '../../../server/info.js'
-import { hasFailoverHook, type Observation, watching } from '../../cluster/observation.js'
+import { type Observation, watching } from '../../cluster/observation.js'
 import { failingOver, majorityOf, masterNode } from '../../cluster/standing.js'
 import { confirmsWithout, followersOf, isAmong, lackOfConfirmations, type Master } from './durability.js'
 import { type Contender, contendersOf, type IsLost } from './election.js'

@@ -11,7 +11,10 @@ const LATEST_HELLO_MS = 3000
 it('a healthy leader that announces the promotion late is not replaced', async () => {
   await using cluster = await startLocal({ downAfterMs: 5000, failoverTimeoutMs: 10_000 })
   await ready(cluster)
-  await using redis = new Redis(optionsFor(cluster))
+  // A user who may publish would not wait for the leader.
+  for (const sentinel of cluster.sentinels)
+    await cluster.command(sentinel, 'ACL', 'SETUSER', 'operator', 'on', '>secret', '&*', '+@all', '-publish')
+  await using redis = new Redis(optionsFor(cluster, { sentinelUsername: 'operator', sentinelPassword: 'secret' }))
   const sendHellosWith = async (name: string): Promise<void> => {
     for (const sentinel of cluster.sentinels)
       await cluster.command(sentinel, 'SENTINEL', 'SET', cluster.masterName, 'rename-command', 'PUBLISH', name)

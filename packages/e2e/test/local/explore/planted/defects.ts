@@ -81,7 +81,7 @@ export const DEFECTS: readonly Defect[] = [
         replace: "node.role === 'master' && node.formerHistory === history && history !== ''",
         by: "node.role === 'master'",
       },
-      { file: 'switchover/switchover.js', replace: 'replica, hasAll: ', by: 'replica, hasAll: true || ' },
+      { file: 'switchover/switchover.js', replace: 'pausedAt) && pause.isSealed', by: 'pausedAt) || pause.isSealed' },
     ],
   },
   {

@@ -1,0 +1,22 @@
+import { expect, it } from 'vitest'
+import { startLocal } from '../../../../e2e/src/index.js'
+import { aclRules, SENTINEL } from '../../../src/cli/doctor/permissions.js'
+import { cure, finds } from './curing.js'
+
+it("doctor finds the hook's missing commands and channels, and its command grants them", async () => {
+  const config = { appendonly: 'yes', 'min-replicas-to-write': '1' }
+  await using redis = await startLocal({ hooks: true, config, downAfterMs: 2500 })
+  const user = ['SETUSER', 'sentinel', 'on', '>secret', 'resetchannels']
+  for (const node of redis.nodes) await redis.command(node, 'ACL', ...user, ...aclRules(SENTINEL), '+client|setname')
+  for (const sentinel of redis.sentinels)
+    await redis.command(sentinel, 'SENTINEL', 'SET', redis.masterName, 'auth-user', 'sentinel', 'auth-pass', 'secret')
+  // A sentinel of Redis 6.2 keeps its connections when the user changes.
+  for (const node of redis.nodes) await redis.command(node, 'CLIENT', 'KILL', 'TYPE', 'normal')
+  await redis.command(redis.sentinels[0], 'ACL', 'SETUSER', 'default', '-publish')
+
+  await finds(redis, ['hook-lacks-rights'])
+  expect(await cure(redis)).toEqual(['hook-lacks-rights'])
+  await finds(redis, [])
+  expect(String(await redis.command(redis.master, 'ACL', 'GETUSER', 'sentinel'))).toContain('__switchmaster__:handover')
+  expect(await redis.command(redis.sentinels[0], 'PUBLISH', '__sentinel__:hello', '')).toBe(1)
+})
