@@ -356,7 +356,7 @@ class Run {
     if (isDemoted) {
       // The pause must not expire on waiting scripts, which a replica would start, nor silence the node for `down-after`.
       const holdMs = Math.min(pause.remainingMs, leader.downAfterMs - pause.elapsedMs) - RELEASE_MS
-      if (!(await this.#atMost(Math.max(0, holdMs), confirmation)) && !(await pause.isReadOnly())) await confirmation
+      if (!(await this.#atMost(Math.max(0, holdMs), confirmation)) && !(await pause.refusesWrites())) await confirmation
       await drainClients(pause, this.#clock, this.#deadline - OVERDUE_MS, onUnpaused).then(
         ([refusal]) =>
           refusal && warnOnce('SWITCHMASTER_SWITCHOVER_DENIED', `In a switchover, ${refusal}. See docs/acl.md.`),
@@ -365,7 +365,7 @@ class Run {
     }
     const confirmed = await confirmation
     // The drain spares connections that are newer than the demotion, but the sentinels may have sent those here.
-    if (!isDemoted || (!soon && (await pause.isReadOnly()))) await disconnectClients(pause)
+    if (!isDemoted || (!soon && (await pause.refusesWrites()))) await disconnectClients(pause)
     pausedMs ??= pause.elapsedMs
     const left = await cleaned
     await this.#save(isDemoted ? [old, ...replicas] : replicas)
@@ -407,7 +407,7 @@ class Run {
       cause = await repoint(old, promoted, true).catch((error: unknown) => error)
       if (cause === undefined) return undefined
     }
-    if (await pause.isReadOnly()) return undefined
+    if (await pause.refusesWrites()) return undefined
     return timedOut(
       `${formatAddress(promoted.address)} was promoted, but the old master ${formatAddress(old.address)} could not be ` +
         `demoted (${reasonOf(cause)}): stop it, because any writes that it accepts will be lost`,

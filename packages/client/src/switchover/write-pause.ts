@@ -86,7 +86,7 @@ export class WritePause {
   }
 
   /** Whether the node is known to refuse writes without a pause. */
-  async isReadOnly(): Promise<boolean> {
+  async refusesWrites(): Promise<boolean> {
     const [info] = await this.#node.insist([['INFO', 'replication']]).catch(() => [])
     return /^(?:slave|replica)_read_only:1/m.test(String(info))
   }
@@ -96,7 +96,7 @@ export class WritePause {
     const { signal } = this.#abandoned
     for (;;) {
       await sleep(this.#clock, this.#leaseMs / RENEWALS, signal)
-      if ((await this.isReadOnly()) || signal.aborted) return
+      if ((await this.refusesWrites()) || signal.aborted) return
       await this.#renew().catch(() => {})
     }
   }
