@@ -10,7 +10,10 @@ export const SOON = { timeout: 30_000 }
 export const vacated = (cluster: LocalCluster, node: LocalNode) =>
   expect
     .poll(
-      async () => (await connectionsOf(cluster, node)).filter(({ flags, name }) => flags?.includes('P') && !name),
+      async () =>
+        (await connectionsOf(cluster, node)).filter(
+          ({ flags, name }) => flags?.includes('P') && !name?.startsWith('sentinel-'),
+        ),
       SOON,
     )
     .toEqual([])
