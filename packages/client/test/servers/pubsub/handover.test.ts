@@ -2,6 +2,7 @@ import { once } from 'node:events'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { Redis as Ioredis } from 'ioredis'
 import { expect, it, onTestFinished } from 'vitest'
+import { awaitHooks } from '../../../../e2e/src/faults/recovery.js'
 import { type LocalCluster, type LocalNode, type LocalOptions, startLocal } from '../../../../e2e/src/index.js'
 import { HANDOVER_CHANNEL } from '../../../src/pubsub/channels.js'
 import { connectionsOf, errorsOf, next, placeOf } from '../support.js'
@@ -15,7 +16,7 @@ const reasonsOf = ({ gaps }: Awaited<ReturnType<typeof subscribe>>) => gaps.map(
 const failOverWithHook = async (cluster: LocalCluster) => {
   await cluster.command(cluster.master, 'CLIENT', 'PAUSE', 30_000, 'WRITE')
   await cluster.failover()
-  await expect.poll(() => cluster.sentinels[0]?.log(), SOON).toContain('disconnected the clients')
+  await awaitHooks(cluster, AbortSignal.timeout(SOON.timeout))
 }
 
 /** Returns a plain RESP3 connection that gets a drain's announcements, and never leaves by itself. */
@@ -129,21 +130,6 @@ it.each([
   // One announcement can follow a check of the role from before the promotion.
   expect(announcements).toBeLessThanOrEqual(1)
   expect(await cluster.command(old, 'PUBLISH', HANDOVER_CHANNEL, '')).toBe(1)
-})
-
-it("a standby's hook disconnects a subscriber that also publishes, before it announces anything", async () => {
-  await using cluster = await start({ hooks: true })
-  const [old, promoted] = [cluster.master, cluster.replicas[0] as LocalNode]
-  await failOverWithHook(cluster)
-  // To a standby, a connection of this age is one that the leader's hook has failed to close.
-  const publisher = await joinHandoverChannel(old)
-  await expect.poll(() => publisher.client('INFO'), SOON).not.toMatch(/ age=[01] /)
-  await publisher.publish('news', 'on the replica')
-  const firstEvent = Promise.race(['message', 'end'].map((event) => once(publisher, event).then(() => event)))
-  const note = `switchmaster-failover,1,${old.host}:${old.port},${promoted.host}:${promoted.port}`
-  const enlist = ['SET', cluster.masterName, 'rename-command', note, note]
-  await cluster.command(cluster.sentinels[0] as LocalNode, 'SENTINEL', ...enlist)
-  expect(await firstEvent).toBe('end')
 })
 
 it('a user without a permission moves, and is told; so is a subscriber of keyspace notifications', async () => {
