@@ -35,18 +35,17 @@ describe('while a replaced master answers what it was sent', () => {
   })
 
   it.each([
-    ['a replica, and silent', 'slave', 0, 10],
+    ['a replica, and silent', 'slave', 0, 0],
     ['a replica, and still replying', 'slave', 1, 500],
     ['still a master', 'master', 0, 500],
   ])('the wait for its replies is cut short only if it is paused: %s', async (_, role, bytes, waitedMs) => {
     const { clock, connector, redis, move } = leaving()
-    const socket = Object.assign(redis.stream, { bytesRead: 0 })
+    let looks = 0
+    Object.defineProperty(redis.stream, 'bytesRead', { get: () => bytes * looks++ })
     connector.role = role
     move()
-    while (connector.halfCloses === 0 && clock.step()) {
-      socket.bytesRead += bytes
-      await settle()
-    }
+    do await settle()
+    while (connector.halfCloses === 0 && clock.step())
     expect(clock.now()).toBe(waitedMs)
   })
 

@@ -24,11 +24,14 @@ drain_clients() {
     is_before $((began + 300)) || due="$due|subscriber"
     is_before $((began + 5000)) || due="$due|own"
     is_before $((began + 15000)) || due='[a-z]'
-    list_clients "$@" && is_replica "$@" && kill_kinds "$due" "$@" || return 1
+    list_clients "$@" || return 1
+    is_replica "$@" || break
+    kill_kinds "$due" "$@" || return 1
     [ "$handovers" = 0 ] || has_clients own ||
       expect_ok 'tell the subscribers that the publishers are gone' ask_twice "$@" PUBLISH "$channel" ''
     sleep 0.1
   done
+  [ -z "$due" ] || log 'released the clients of the old master'
 }
 
 # release_writers ASK...: afterwards, the end of the pause fails no write.
