@@ -18,9 +18,8 @@ type Kind = keyof typeof STAY_MS
 /** The time in which a Switchmaster client without the label withdraws its paused writes. */
 const GRACE_MS = 100
 
-/** A replica would run a paused script or message, so the pause waits for this long for a client with the label to withdraw it. */
-const SCRIPT_MS = 1000
-const PAUSED_SCRIPT = / flags=\w*b.* cmd=(?:eval|evalsha|fcall|exec|s?publish) /
+/** A replica runs scripts and messages, so the pause waits for this long for the clients with the label to leave. */
+const LEAVE_MS = 1000
 
 /** The server scans all connections for each CLIENT KILL, so closing 10,000 by their IDs takes a second. */
 const MOST_KILLS = 500
@@ -98,8 +97,7 @@ export const drainClients = async (
   if (!(await isReplica())) return [...refusals]
   pause.abandon()
   if (!((await list()) && (await releaseWriters())) && (await isReplica())) await ask(KILL_NORMAL, KILL_SUBSCRIBERS)
-  while (all('own').some((line) => PAUSED_SCRIPT.test(line)) && clock.now() < startedAt + SCRIPT_MS)
-    await sleep(clock, 50).then(list)
+  while (all('own').length > 0 && clock.now() < startedAt + LEAVE_MS) await sleep(clock, 20).then(list)
   if ((await isReplica()) && (await ask(['CLIENT', 'UNPAUSE']))) onUnpaused()
 
   for (const unpausedAt = clock.now(); ; await sleep(clock, 100)) {

@@ -24,11 +24,14 @@ drain_clients() {
     is_before $((began + 300)) || due="$due|subscriber"
     is_before $((began + 5000)) || due="$due|own"
     is_before $((began + 15000)) || due='[a-z]'
-    list_clients "$@" && is_replica "$@" && kill_kinds "$due" "$@" || return 1
+    list_clients "$@" || return 1
+    is_replica "$@" || break
+    kill_kinds "$due" "$@" || return 1
     [ "$handovers" = 0 ] || has_clients own ||
       expect_ok 'tell the subscribers that the publishers are gone' ask_twice "$@" PUBLISH "$channel" ''
     sleep 0.1
   done
+  [ -z "$due" ] || log 'released the clients of the old master'
 }
 
 # release_writers ASK...: afterwards, the end of the pause fails no write.
@@ -42,7 +45,7 @@ release_writers() {
     has_clients own || [ "$(echo "$clients" | grep -c writer)" -le 500 ] || kill_clients TYPE normal "$@"
     kill_kinds writer "$@" || return 1
   fi
-  while has_clients own-script && is_before $((began + 1000)); do sleep 0.05 && list_clients "$@"; done
+  while has_clients own && is_before $((began + 1000)); do sleep 0.02 && list_clients "$@"; done
 }
 
 # list_clients ASK...: sets clients to a line of "KIND ID" for each connection up to the ID in cutoff, which it sets too.
@@ -56,7 +59,7 @@ list_clients() {
       kinds[id] = own || !/ omem=0 / || (handovers != "0" && !/ sub=0 | sub=1 psub=0 (ssub=0 )?multi=/) ? "reading" : "subscriber"
       next
     }
-    { kinds[id] = !own || writable ? "writer" : / flags=[a-zA-Z]*b.* cmd=(eval|evalsha|fcall|exec|s?publish) / ? "own-script" : "own" }
+    { kinds[id] = own && !writable ? "own" : "writer" }
     END {
       if (!last) { print error; exit 1 }
       printf "%s:", (cutoff = cutoff == "" ? last : cutoff)

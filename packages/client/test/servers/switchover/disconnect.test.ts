@@ -115,11 +115,16 @@ describe.for<readonly [string, Program]>([
     expect(await old.ask('INFO', 'clients')).toContain('blocked_clients:1')
   })
 
-  it('gives this client the time to withdraw a script, which a replica would run', async () => {
+  it('stays paused for a client that has not heard of the new master, because a replica would run its script', async () => {
     const { old, open, demote } = await start()
-    const [own, other] = [await open(OWN), await open()]
-    await demote([own, 'EVAL "return 1" 0'])
-    await Promise.all([drain(old), other.closed.then(() => own.socket.end()), own.closed])
+    const own = await open(OWN)
+    await demote()
+    const run = drain(old)
+    await expect
+      .poll(() => old.ask('INFO', 'commandstats'), SOON)
+      .toMatch(/client\|list:calls=(?!1,)|client:calls=(?![1-3],)/)
+    own.socket.end('EVAL "return 1" 0\r\n')
+    await Promise.all([run, own.closed])
     expect(own.text).toBe('')
   })
 

@@ -45,7 +45,7 @@ release_writers() {
     has_clients own || [ "$(echo "$clients" | grep -c writer)" -le 500 ] || kill_clients TYPE normal "$@"
     kill_kinds writer "$@" || return 1
   fi
-  while has_clients own-script && is_before $((began + 1000)); do sleep 0.05 && list_clients "$@"; done
+  while has_clients own && is_before $((began + 1000)); do sleep 0.02 && list_clients "$@"; done
 }
 
 # list_clients ASK...: sets clients to a line of "KIND ID" for each connection up to the ID in cutoff, which it sets too.
@@ -59,7 +59,7 @@ list_clients() {
       kinds[id] = own || !/ omem=0 / || (handovers != "0" && !/ sub=0 | sub=1 psub=0 (ssub=0 )?multi=/) ? "reading" : "subscriber"
       next
     }
-    { kinds[id] = !own || writable ? "writer" : / flags=[a-zA-Z]*b.* cmd=(eval|evalsha|fcall|exec|s?publish) / ? "own-script" : "own" }
+    { kinds[id] = own && !writable ? "own" : "writer" }
     END {
       if (!last) { print error; exit 1 }
       printf "%s:", (cutoff = cutoff == "" ? last : cutoff)
