@@ -3,8 +3,8 @@ import { choicesIn, switchoversIn } from './choices.js'
 import { failoversIn, samplesOf } from './loss-rules/failovers.js'
 import { faultsIn, nodeAt } from './notifications.js'
 
-/** The hook pauses the old master for about 2 s at the selection, and can renew that at the promotion and at its announcement. */
-const MAX_PAUSE_MS = 3 * 2000
+/** The hook pauses the old master for up to 3 s, and can renew that when Sentinel announces the promotion, up to 3 s later. */
+const MAX_PAUSE_MS = 6000
 
 /** The periods in which a client's switchover, or that of a supervisor which was told to stop, is in charge. */
 const handoversIn = (recording: Recording): readonly { readonly from: number; readonly until: number }[] => [

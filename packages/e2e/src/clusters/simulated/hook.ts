@@ -1,5 +1,5 @@
-// A model of failover-hook.sh, whose shell cannot run on the virtual clock. It sends the commands that clients can notice, under
-// the same conditions. The methods have the names of the script's functions.
+// A model of failover-hook.sh and core-failover.sh, whose shell cannot run on the virtual clock. It sends the commands that clients
+// can notice, under the same conditions. The methods have the names of the scripts' functions.
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Random } from '../../base/random.js'
 import type { ClusterNode } from '../cluster.js'
@@ -8,264 +8,236 @@ import type { LocalCluster } from '../local/cluster.js'
 import { connectingFrom } from '../local/network/source-address.js'
 import { majorityOf } from '../master.js'
 import { fields, parseInfo } from '../observe.js'
+import { drainClients } from './drain.js'
 
 const MAX_PAUSE_MS = 2500
-const EARLY_MS = 4000
-const STANDBY_DELAY_MS = 1600
-const STANDBY_MS = 12_000
-const GRACE_MS = 300
-const HANDOVER_CHANNEL = '__switchmaster__:handover'
+const FOLLOW_UP_MS = 700
 
 type Info = ReadonlyMap<string, string>
 type Fields = Readonly<Record<string, string>>
+type Vote = readonly [down: number, leader: string, epoch: number]
 
-/** The states of `compare_with_promoted`. */
-type NodeState = 'follows' | 'parked' | 'paused' | 'linked' | 'unlinked' | 'ahead' | 'master' | 'unrelated' | 'silent'
-
-const compareWithPromoted = (info: Info, isPaused: boolean, promoted: Info, { port }: ClusterNode): NodeState => {
-  const isRelated = info.get('master_replid') === promoted.get('master_replid2')
-  if (!info.has('role')) return 'silent'
-  if (info.get('master_port') === String(port)) return 'follows'
-  if (info.get('master_port') === '0') return 'parked'
-  if (isRelated && Number(info.get('master_repl_offset')) >= Number(promoted.get('second_repl_offset'))) return 'ahead'
-  if (info.get('role') === 'master') return isRelated && isPaused ? 'paused' : 'master'
-  if (!isRelated) return 'unrelated'
-  return info.get('master_link_status') === 'up' ? 'linked' : 'unlinked'
-}
-
-const hasEarlyObstacle = (states: readonly NodeState[], old: NodeState | undefined): boolean =>
-  states.includes('ahead') ||
-  states.includes('master') ||
-  old === 'unrelated' ||
-  (old === 'silent' && states.includes('linked'))
+/** The states of `compare_with_promoted`. `master` includes `diverged`, which the hook treats alike. */
+type NodeState = 'follows' | 'paused' | 'linked' | 'unlinked' | 'ahead' | 'master' | 'unrelated' | 'silent'
+type States = ReadonlyMap<ClusterNode, NodeState>
 
 interface HookContext {
   readonly cluster: LocalCluster
   readonly random: Random
   readonly pauseMs: number
+  readonly sentinel: ClusterNode
   readonly oldMaster: ClusterNode
   readonly newMaster: ClusterNode
 }
 
-/** What the local sentinel reports. The replicas leave out those that it has marked down. */
+/** The variables of `read_view`. */
 interface View {
-  readonly master: ClusterNode | undefined
+  readonly readAt: number
+  readonly master: ClusterNode
   readonly epoch: number
   readonly flags: string
-  readonly replicas: readonly ClusterNode[]
+  readonly id: string
+  readonly ownEpoch: number
+  readonly nodes: readonly ClusterNode[]
+  readonly connected: readonly ClusterNode[]
+  readonly peers: readonly Fields[]
+  readonly majority: number
 }
 
-const nodeAt = ({ nodes }: LocalCluster, port: string | undefined): ClusterNode | undefined =>
-  nodes.find((node) => node.port === Number(port))
+const serverAt = ({ nodes, sentinels }: LocalCluster, port: string | undefined): ClusterNode =>
+  [...nodes, ...sentinels].find((server) => server.port === Number(port)) as ClusterNode
+
+const isUp = ({ flags = '' }: Fields): boolean => !/s_down|disconnected/.test(flags)
+
+const compareWithPromoted = (info: Info, isPaused: boolean, chosen: Info, { port }: ClusterNode): NodeState => {
+  const isFormer = info.get('master_replid') === chosen.get('master_replid2')
+  const isAhead = isFormer && Number(info.get('master_repl_offset')) >= Number(chosen.get('second_repl_offset'))
+  if (!info.has('role')) return 'silent'
+  if (info.get('master_port') === String(port)) return 'follows'
+  if (info.get('role') === 'master') return isFormer && isPaused && !isAhead ? 'paused' : 'master'
+  if (!isFormer && info.get('master_replid') !== chosen.get('master_replid')) return 'unrelated'
+  if (isAhead) return 'ahead'
+  return info.get('master_link_status') === 'up' ? 'linked' : 'unlinked'
+}
+
+const hasEarlyObstacle = ({ oldMaster, newMaster }: HookContext, view: View, states: States): boolean => {
+  const isSilent = (node: ClusterNode): boolean => node !== newMaster && (states.get(node) ?? 'silent') === 'silent'
+  return (
+    [...states.values()].some((state) => /ahead|master|unrelated/.test(state)) ||
+    view.connected.some(isSilent) ||
+    (isSilent(oldMaster) && [...states.values()].includes('linked') && !view.flags.includes('s_down')) ||
+    view.peers.length < Math.max(1, view.majority - 1) ||
+    view.ownEpoch <= view.epoch
+  )
+}
 
 /** One run of the hook on one sentinel's machine. */
 class HookRun {
   readonly #context: HookContext
-  readonly #sentinel: ClusterNode
+  readonly #voteQuery: string
 
-  constructor(context: HookContext, sentinel: ClusterNode) {
+  constructor(context: HookContext) {
     this.#context = context
-    this.#sentinel = sentinel
+    this.#voteQuery = `SENTINEL IS-MASTER-DOWN-BY-ADDR ${context.oldMaster.host} ${context.oldMaster.port} 0 none`
   }
 
   async pause(): Promise<boolean> {
-    return (await this.#ask(this.#context.oldMaster, 'CLIENT', 'PAUSE', this.#context.pauseMs, 'WRITE')) === 'OK'
+    return (await this.#ask(this.#context.oldMaster, `CLIENT PAUSE ${this.#context.pauseMs} WRITE`)).length > 0
   }
 
   async lead(): Promise<void> {
     const { oldMaster, newMaster } = this.#context
-    const began = performance.now()
-    let view = await this.#readView()
-    if (!view?.flags.includes('failover_in_progress')) return
-    if (view.master === oldMaster) {
-      const nodes = /s_down|disconnected/.test(view.flags) ? view.replicas : [oldMaster, ...view.replicas]
-      const [promoted, isEnlisted] = await Promise.all([
-        this.#awaitPromotion(began + EARLY_MS),
-        this.#enlistStandbys(view),
-        nodes.includes(oldMaster) && this.pause(),
-      ])
-      if (promoted && isEnlisted) await this.#repointEarly(await this.#survey(nodes, promoted, true))
-      await sleep(GRACE_MS)
-    }
-    for (view = await this.#readView(); view?.master === oldMaster; view = await this.#readView()) {
-      if (performance.now() > began + STANDBY_MS) return
-      await sleep(100)
-    }
-    if (view?.master === newMaster) await this.#finish(view, 0)
+    const view = await this.#readView()
+    const isInProgress = view?.master === oldMaster && view.flags.includes('failover_in_progress')
+    if (!view || !(isInProgress || view.master === newMaster) || (await this.#completeMove(view, 'follows'))) return
+    while ((await sleep(100).then(() => this.#readView()))?.master === oldMaster)
+      if (performance.now() > view.readAt + 12_000) return
+    await this.followUp('follows')
   }
 
-  async #repointEarly(states: ReadonlyMap<ClusterNode, NodeState>): Promise<void> {
-    const { oldMaster } = this.#context
-    if (!hasEarlyObstacle([...states.values()], states.get(oldMaster))) await this.#repointAll(states)
-    const hasOtherReplica = [...states].some(([node, state]) => node !== oldMaster && /linked|follows/.test(state))
-    const mayStayPaused = hasOtherReplica && states.get(oldMaster) !== 'follows'
-    if (!mayStayPaused && (await this.#isDemoted())) await this.#ask(oldMaster, 'CLIENT', 'UNPAUSE')
+  async followUp(alsoSave?: NodeState): Promise<void> {
+    const view = await this.#readView()
+    if (view?.master !== this.#context.newMaster || !(await this.#completeMove(view, alsoSave)))
+      await this.#drainClients()
   }
 
-  async #enlistStandbys({ epoch: configEpoch }: View): Promise<boolean> {
-    const { cluster, oldMaster } = this.#context
-    const voteOf = async (sentinel: ClusterNode): Promise<readonly [down?: number, leader?: string, epoch?: number]> =>
-      (await this.#ask<[]>(
-        sentinel,
-        'SENTINEL',
-        'IS-MASTER-DOWN-BY-ADDR',
-        oldMaster.host,
-        oldMaster.port,
-        0,
-        'none',
-      )) ?? []
-    const [[, leader, epoch = 0], id] = await Promise.all([
-      voteOf(this.#sentinel),
-      this.#ask(this.#sentinel, 'SENTINEL', 'MYID'),
-    ])
-    if (leader !== id || epoch <= configEpoch) return false
-    const majority = Promise.withResolvers<boolean>()
-    let enlisted = 1
-    const enlist = async (sentinel: ClusterNode): Promise<void> => {
-      const [[, votedFor, votedIn], view] = await Promise.all([voteOf(sentinel), this.#readView(sentinel)])
-      if (votedIn === undefined || view === undefined) return
-      void new HookRun(this.#context, sentinel).#standBy(epoch, `${this.#sentinel.host},${this.#sentinel.port},${id}`)
-      const isUnopposed = view.epoch < epoch && (votedIn < epoch || (votedIn === epoch && votedFor === id))
-      if (isUnopposed && ++enlisted >= majorityOf(cluster.sentinels.length)) majority.resolve(true)
-    }
-    const all = Promise.all(cluster.sentinels.filter((other) => other !== this.#sentinel).map(enlist))
-    return Promise.race([majority.promise, all.then(() => false)])
-  }
-
-  async #standBy(epoch: number, sender: string): Promise<void> {
-    const { cluster, newMaster } = this.#context
-    const hello = [sender, epoch, cluster.masterName, newMaster.host, newMaster.port, epoch].join()
-    await sleep(STANDBY_DELAY_MS)
-    for (const deadline = performance.now() + STANDBY_MS; performance.now() < deadline; await sleep(500)) {
-      let view = await this.#readView()
-      if (view && view.epoch < epoch && (await this.#hasFollowers())) {
-        await this.#ask(this.#sentinel, 'PUBLISH', '__sentinel__:hello', hello)
-        view = await this.#readView()
-      }
-      if (view?.master === newMaster && view.epoch === epoch) return this.#finish(view, 2)
-      if (view && view.epoch >= epoch) return
-    }
-  }
-
-  async #hasFollowers(): Promise<boolean> {
-    const { cluster, newMaster } = this.#context
-    const promoted = await this.#info(newMaster)
-    return (
-      promoted.get('role') !== 'slave' &&
-      [...(await this.#survey(cluster.nodes, promoted, false)).values()].includes('follows')
-    )
-  }
-
-  async #finish({ replicas }: View, clientAgeSeconds: number): Promise<void> {
+  async #completeMove(view: View, alsoSave = ''): Promise<boolean> {
     const { oldMaster, newMaster } = this.#context
-    const promoted = await this.#info(newMaster)
-    if (promoted.get('role') === 'slave') return
-    const role = (await this.#info(oldMaster)).get('role')
-    const nodes = role === 'master' ? [...new Set([oldMaster, ...replicas])] : replicas
-    if (promoted.has('role')) await this.#repointAll(await this.#survey(nodes, promoted, role === 'master'))
-    await sleep(GRACE_MS)
-    const isOld = (line: string): boolean => Number(/ age=(\d+)/.exec(line)?.[1]) >= clientAgeSeconds
-    if (!(await this.#listClients('normal')).some(isOld)) return this.#drainSubscribers()
-    const isDemoted = await this.#isDemoted()
-    if (!isDemoted && role === undefined) return
-    if (isDemoted) await this.#ask(oldMaster, 'CLIENT', 'PAUSE', 1000, 'WRITE')
-    await this.#killClients('normal')
-    await (isDemoted ? this.#drainSubscribers() : this.#killClients('pubsub'))
+    const states = await this.#verifyPromotion(view)
+    const standings = states && (await this.#announcePromotion(view))
+    if (!states || !standings) return false
+    const forNodes = (wanted: string, command: string): Promise<unknown> =>
+      Promise.all([...states].map(([node, state]) => wanted.includes(state) && this.#ask(node, command)))
+    const due = `paused linked unlinked ${standings.includes('leads') ? '' : 'ahead'}`
+    await forNodes(due, `SLAVEOF ${newMaster.host} ${newMaster.port}`)
+    const oldState = states.get(oldMaster) ?? 'silent'
+    const isDemoted = `${due} follows`.includes(oldState)
+    if (!isDemoted) await sleep(300)
+    if (oldState === 'master' && (await this.#info(oldMaster)).get('role') !== 'slave')
+      await this.#ask(oldMaster, 'CLIENT KILL TYPE normal', 'CLIENT KILL TYPE pubsub')
+    else if (isDemoted || oldState === 'master') await this.#drainClients()
+    await forNodes(`${due} ${alsoSave}`, 'CONFIG REWRITE')
+    return true
   }
 
-  async #drainSubscribers(): Promise<void> {
-    const { oldMaster } = this.#context
-    if (!(await this.#isDemoted())) return
-    await this.#ask(oldMaster, 'CLIENT', 'UNPAUSE')
-    const began = performance.now()
-    while ((await this.#listClients('pubsub')).length > 0 && (await this.#isDemoted())) {
-      const isHandingOver = (await this.#ask<unknown[]>(oldMaster, 'PUBSUB', 'NUMSUB', HANDOVER_CHANNEL))?.[1] !== 0
-      if (performance.now() > began + (isHandingOver ? 15_000 : 5000)) break
-      if (isHandingOver) await this.#ask(oldMaster, 'PUBLISH', HANDOVER_CHANNEL, '')
-      await sleep(isHandingOver ? 200 : 1000)
-    }
-    if (await this.#isDemoted()) await this.#killClients('pubsub')
-  }
-
-  async #awaitPromotion(deadline: number): Promise<Info | undefined> {
-    for (; performance.now() < deadline; await sleep(15)) {
-      const info = await this.#info(this.#context.newMaster)
-      if (info.get('role') === 'master') return info
-    }
-    return undefined
-  }
-
-  async #survey(
-    nodes: readonly ClusterNode[],
-    promoted: Info,
-    pauses: boolean,
-  ): Promise<ReadonlyMap<ClusterNode, NodeState>> {
-    const { oldMaster, newMaster } = this.#context
+  async #verifyPromotion(view: View): Promise<States | undefined> {
+    const { oldMaster, newMaster, pauseMs } = this.#context
+    const isEarly = view.master === oldMaster
     const describe = async (node: ClusterNode): Promise<[ClusterNode, NodeState]> => {
-      const isToPause = pauses && node === oldMaster
-      if (isToPause && !(await this.pause())) return [node, 'silent']
-      return [node, compareWithPromoted(await this.#info(node), isToPause, promoted, newMaster)]
+      const pauses = node === oldMaster && (isEarly || (await this.#info(node)).get('role') === 'master')
+      if (pauses && !(await this.pause())) return [node, 'silent']
+      return [node, compareWithPromoted(await this.#info(node), pauses, await chosen, newMaster)]
     }
-    return new Map(await Promise.all(nodes.filter((node) => node !== newMaster).map(describe)))
+    const survey = async (): Promise<States> =>
+      new Map(await Promise.all(view.nodes.filter((node) => node !== newMaster).map(describe)))
+    const chosen = this.#awaitPromotion(isEarly ? performance.now() + 1000 : 0)
+    let states = await survey()
+    const role = (await chosen).get('role')
+    if (!isEarly) return role === 'slave' ? undefined : states
+    if (states.get(oldMaster) !== 'paused' && [...states.values()].includes('linked')) states = await survey()
+    const isInTime = performance.now() < view.readAt + Math.min(pauseMs, 1000)
+    return role === 'master' && isInTime && !hasEarlyObstacle(this.#context, view, states) ? states : undefined
   }
 
-  async #repointAll(states: ReadonlyMap<ClusterNode, NodeState>): Promise<void> {
-    const { host, port } = this.#context.newMaster
-    const repoint = async ([node, state]: [ClusterNode, NodeState]): Promise<void> => {
-      if (/paused|linked/.test(state) && (await this.#ask(node, 'SLAVEOF', host, port)))
-        await this.#ask(node, 'CONFIG', 'REWRITE')
-    }
-    await Promise.all([...states].map(repoint))
+  async #awaitPromotion(deadline: number): Promise<Info> {
+    const { newMaster } = this.#context
+    while (performance.now() < deadline) if ((await this.#info(newMaster)).get('role') !== 'slave') break
+    return this.#info(newMaster)
   }
 
-  async #readView(sentinel: ClusterNode = this.#sentinel): Promise<View | undefined> {
+  /** Resolves with the sentinels' standings if enough of them agree. */
+  #announcePromotion(view: View): Promise<readonly string[] | undefined> {
+    const { cluster, sentinel, oldMaster } = this.#context
+    const isEarly = view.master === oldMaster
+    const standings: string[] = []
+    const agreed = (): number => standings.filter((standing) => standing !== 'differs').length
+    return new Promise((resolve) => {
+      const hellos = [sentinel, ...view.peers.map(({ port }) => serverAt(cluster, port))].map(async (receiver) => {
+        const standing = await this.#sendHello(view, receiver, isEarly ? view.ownEpoch : view.epoch)
+        if (standing === 'replaces') resolve(undefined)
+        if (standing) standings.push(standing)
+        if (isEarly && agreed() === view.majority) resolve(standings)
+      })
+      void Promise.all(hellos).then(() => resolve(!isEarly && 2 * agreed() > standings.length ? standings : undefined))
+    })
+  }
+
+  async #sendHello(view: View, receiver: ClusterNode, epoch: number): Promise<string | undefined> {
+    const { cluster, newMaster } = this.#context
+    const sender =
+      view.peers.find(({ port }) => Number(port) !== receiver.port) ?? (await this.#readView(receiver))?.peers[0]
+    const hello = [
+      sender?.ip,
+      sender?.port,
+      sender?.runid,
+      epoch,
+      cluster.masterName,
+      newMaster.host,
+      newMaster.port,
+      epoch,
+    ]
+    const replies = await this.#ask<[Vote, unknown, unknown, string[]]>(
+      receiver,
+      this.#voteQuery,
+      sender ? `PUBLISH __sentinel__:hello ${hello}` : 'PING',
+      ...['MASTER', 'GET-MASTER-ADDR-BY-NAME'].map((what) => `SENTINEL ${what} ${cluster.masterName}`),
+    )
+    if (replies.length === 0) return undefined
+    const [vote, , master, address] = replies
+    const [{ flags, port }, [, leader, voted]] = [fields(master), vote]
+    if (Number(address[1]) !== newMaster.port) return 'differs'
+    if (flags?.includes('failover_in_progress')) return Number(port) === newMaster.port ? 'replaces' : 'leads'
+    return voted > epoch || (voted === epoch && leader !== view.id) ? 'differs' : 'agrees'
+  }
+
+  async #readView(sentinel: ClusterNode = this.#context.sentinel): Promise<View | undefined> {
     const { cluster } = this.#context
-    const replies = await this.#connect(sentinel, (link) =>
-      Promise.all(
-        ['GET-MASTER-ADDR-BY-NAME', 'MASTER', 'REPLICAS'].map((what) => link.ask('SENTINEL', what, cluster.masterName)),
+    const readAt = performance.now()
+    const replies = await this.#ask<[Vote, string, unknown, unknown[], unknown[], string[]]>(
+      sentinel,
+      this.#voteQuery,
+      'SENTINEL MYID',
+      ...['MASTER', 'REPLICAS', 'SENTINELS', 'GET-MASTER-ADDR-BY-NAME'].map(
+        (what) => `SENTINEL ${what} ${cluster.masterName}`,
       ),
     )
-    if (replies === undefined) return undefined
-    const [address, master, replicas] = replies as [string[], unknown, unknown[]]
-    const { flags = '', 'config-epoch': epoch } = fields(master)
-    const upOnly = (replica: Fields): ClusterNode | [] =>
-      replica.flags?.includes('s_down') ? [] : (nodeAt(cluster, replica.port) ?? [])
+    if (replies.length === 0) return undefined
+    const [vote, id, reply, replicas, peers, address] = replies
+    const master = fields(reply)
+    const without = (flag: string): ClusterNode[] =>
+      replicas.map(fields).flatMap(({ flags, port }) => (flags?.includes(flag) ? [] : serverAt(cluster, port)))
     return {
-      master: nodeAt(cluster, address[1]),
-      epoch: Number(epoch),
-      flags,
-      replicas: replicas.map(fields).flatMap(upOnly),
+      readAt,
+      master: serverAt(cluster, address[1]),
+      epoch: Number(master['config-epoch']),
+      flags: master.flags ?? '',
+      id,
+      ownEpoch: vote[1] === id ? vote[2] : 0,
+      nodes: without('s_down').concat(isUp(master) ? serverAt(cluster, master.port) : []),
+      connected: without('disconnected'),
+      peers: peers.map(fields).filter(isUp),
+      majority: majorityOf(peers.length + 1),
     }
   }
 
-  async #listClients(type: 'normal' | 'pubsub'): Promise<readonly string[]> {
-    const list = (await this.#ask<string>(this.#context.oldMaster, 'CLIENT', 'LIST', 'TYPE', type)) ?? ''
-    return list.split('\n').filter((line) => line !== '' && !line.includes(' name=sentinel-'))
-  }
-
-  async #killClients(type: 'normal' | 'pubsub'): Promise<void> {
-    await this.#ask(this.#context.oldMaster, 'CLIENT', 'KILL', 'TYPE', type)
-  }
-
-  async #isDemoted(): Promise<boolean> {
-    return (await this.#info(this.#context.oldMaster)).get('role') === 'slave'
+  #drainClients(): Promise<void> {
+    const ask = async (command: string): Promise<unknown> => (await this.#ask(this.#context.oldMaster, command))[0]
+    return drainClients(async (command) => (await ask(command)) ?? ask(command))
   }
 
   async #info(node: ClusterNode): Promise<Info> {
-    return parseInfo((await this.#ask<string>(node, 'INFO', 'replication')) ?? '')
-  }
-
-  #ask<Reply>(node: ClusterNode, command: string, ...args: (string | number)[]): Promise<Reply | undefined> {
-    return this.#connect(node, (link) => link.ask(command, ...args) as Promise<Reply>)
+    return parseInfo((await this.#ask<[string]>(node, 'INFO replication'))[0] ?? '')
   }
 
   /** Stands for one start of redis-cli, which takes some time and prints nothing if it fails. */
-  async #connect<T>({ host, port }: ClusterNode, use: (link: Link) => Promise<T>): Promise<T | undefined> {
+  async #ask<Replies extends unknown[]>({ host, port }: ClusterNode, ...commands: string[]): Promise<Replies | []> {
     await sleep(this.#context.random.between(2, 15))
     const link = new Link({ host, port, timeoutMs: 500 })
-    const result = await connectingFrom(this.#sentinel.name, () => use(link)).catch(() => undefined)
+    const send = (): Promise<unknown[]> =>
+      Promise.all(commands.map((line) => link.ask(...(line.split(' ') as [string]))))
+    const replies = await connectingFrom(this.#context.sentinel.name, send).catch(() => [])
     link.drop()
-    return result
+    return replies as Replies | []
   }
 }
 
@@ -273,15 +245,15 @@ class HookRun {
 export const modelHooks = (cluster: LocalCluster, downAfterMs: number, random: Random): void => {
   const pauseMs = Math.min(Math.floor(0.9 * downAfterMs), MAX_PAUSE_MS)
   cluster.events.listen((event) => {
-    if (event.kind !== 'sentinel' || !['+elected-leader', '+selected-slave'].includes(event.channel)) return
-    // The text is `KIND NAME HOST PORT`, and for a replica also `@ NAME HOST PORT` of its master.
+    if (event.kind !== 'sentinel') return
     const words = event.payload.split(' ')
-    const [newMaster, oldMaster] = [words[3], words.at(-1)].map((port) => nodeAt(cluster, port)) as [
-      ClusterNode,
-      ClusterNode,
-    ]
     const sentinel = cluster.sentinels.find(({ name }) => name === event.sentinel) as ClusterNode
-    const run = new HookRun({ cluster, random, pauseMs, oldMaster, newMaster }, sentinel)
-    void (event.channel === '+elected-leader' ? run.pause() : run.lead())
+    const run = (oldPort?: string, newPort?: string): HookRun => {
+      const [oldMaster, newMaster] = [serverAt(cluster, oldPort), serverAt(cluster, newPort)]
+      return new HookRun({ cluster, random, pauseMs, sentinel, oldMaster, newMaster })
+    }
+    if (event.channel === '+elected-leader') void run(words[3], words[3]).pause()
+    if (event.channel === '+selected-slave') void run(words[7], words[3]).lead()
+    if (event.channel === '+switch-master') void sleep(FOLLOW_UP_MS).then(() => run(words[2], words[4]).followUp())
   })
 }

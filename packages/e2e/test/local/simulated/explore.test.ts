@@ -30,7 +30,6 @@ describe('explore --simulate', { timeout: 900_000 }, () => {
     ['a frozen leader returns after a rollback', '9035'],
     ["a WAIT of the lease's question is delayed on its way", '9071'],
     ["the old master is promoted again during a subscriber's handover", '20073 --hooks'],
-    ['a standby completes the failover of a leader that was reset', '100026 --hooks'],
     ['a durable script is paused on a master that refuses writes', '109289 --durable true --hooks'],
     ['Sentinel promotes a former master that has missed two failovers', '107032 --default-options --hooks'],
   ])('passes when %s', async ([, args]) => {
