@@ -9,6 +9,19 @@ import type { FaultContext, FaultEffect } from './context.js'
 import type { FaultOf } from './fault.js'
 import { findTarget, NO_TARGET } from './targets.js'
 
+/** Sends SIGSTOP to the scripts that run beside a server, and returns their process IDs. */
+export const freezeScripts = (node: ServerProcess): ReadonlySet<number> => {
+  const stopped = new Set<number>()
+  // A script can start another process before the signal reaches it.
+  for (let pass = 0; pass < 3; pass++) {
+    for (const pid of node.scriptPids()) {
+      node.session?.signal(pid, 'SIGSTOP')
+      stopped.add(pid)
+    }
+  }
+  return stopped
+}
+
 /** Kills or freezes the scripts that run beside a server, and leaves the server alone. */
 export const signalScripts = async (
   { cluster, over }: FaultContext,
@@ -19,14 +32,7 @@ export const signalScripts = async (
   await sleepOrAbort(fault.afterMs, over)
   const { session } = node
   const at = monotonicNow()
-  const stopped = new Set<number>()
-  // A script can start another process before the signal reaches it.
-  for (let pass = 0; pass < 3; pass++) {
-    for (const pid of node.scriptPids()) {
-      session?.signal(pid, 'SIGSTOP')
-      stopped.add(pid)
-    }
-  }
+  const stopped = freezeScripts(node)
   if (stopped.size === 0) return { on: [], detail: `${node.name} ran no script` }
   if (fault.kind === 'freeze-scripts') await sleepOrAbort(fault.forMs, over)
   for (const pid of stopped) session?.signal(pid, fault.kind === 'kill-scripts' ? 'SIGKILL' : 'SIGCONT')

@@ -29,16 +29,17 @@ export const programOf = (pid: number): string | undefined => {
  * them, because `timeout` makes a group of its own.
  */
 export class Session {
-  readonly #id: number
+  /** The process ID of the child. */
+  readonly id: number
   // The kernel can reuse the id of an empty session.
   #isEmpty = false
 
   constructor(leader: number) {
-    this.#id = leader
+    this.id = leader
   }
 
   has(pid: number): boolean {
-    return !this.#isEmpty && sessionOf(pid) === this.#id
+    return !this.#isEmpty && sessionOf(pid) === this.id
   }
 
   pids(): readonly number[] {
@@ -79,6 +80,6 @@ export class Session {
       for (const signal of ['SIGSTOP', 'SIGKILL'] as const) for (const pid of pids) this.signal(pid, signal)
       return pids.length === 0 || undefined
     }
-    await until(killAll, { timeoutMs: 15_000, everyMs: 5, what: `the processes of session ${this.#id} to exit` })
+    await until(killAll, { timeoutMs: 15_000, everyMs: 5, what: `the processes of session ${this.id} to exit` })
   }
 }
