@@ -6,6 +6,7 @@ import { measureExactlyOnce } from '../durable/exactly-once.js'
 import { measureMixed } from '../durable/mixed.js'
 import { measureHeldWrites } from '../faults/held-writes.js'
 import { measureFault } from '../faults/measure-fault.js'
+import { measureMessageDelay } from '../faults/message-delay.js'
 import { isFaultKind } from '../faults/scenarios.js'
 import { measureFleet } from '../overhead/fleet.js'
 import { measureLossCost } from '../overhead/loss-cost.js'
@@ -43,6 +44,8 @@ const perform = async ({
   switch (kind) {
     case 'held':
       return { samples: await measureHeldWrites(signal) }
+    case 'messages':
+      return { samples: await measureMessageDelay(signal) }
     case 'scaling':
       return { samples: await measureScaling(signal) }
     case 'frozen-sentinel':

@@ -8,6 +8,7 @@ import type { Selection } from '../speed/throughput-rows.js'
 
 const OTHER_KINDS = [
   'held',
+  'messages',
   'scaling',
   'frozen-sentinel',
   'connections',

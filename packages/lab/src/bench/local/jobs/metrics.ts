@@ -70,6 +70,13 @@ const METRICS: readonly Metric[] = [
     }),
   ),
   {
+    name: 'messages-delay',
+    title: 'Planned failover, scripts: longest delay of a message',
+    unit: 'ms',
+    goal: { worst: 600 },
+  },
+  { name: 'messages-missing', title: 'Planned failover, scripts: missing messages', unit: 'count', goal: NONE },
+  {
     name: 'held',
     title: `${HELD} writes held during a failover: time from the promotion to the last reply`,
     unit: 'ms',

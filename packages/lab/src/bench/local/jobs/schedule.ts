@@ -41,6 +41,7 @@ const participants = (kind: Kind, clients: readonly string[]): readonly string[]
   switch (kind) {
     case 'memory':
     case 'held':
+    case 'messages':
     case 'scaling':
     case 'throughput':
     case 'latency':
@@ -92,6 +93,7 @@ const secondsFor = (job: Job): number => {
   if (isFaultKind(kind)) return scenarioOf(kind).seconds
   switch (kind) {
     case 'memory':
+    case 'messages':
       return 6
     case 'held':
       return 4
