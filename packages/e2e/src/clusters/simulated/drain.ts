@@ -3,7 +3,6 @@ import { setTimeout as sleep } from 'node:timers/promises'
 
 const HANDOVER_CHANNEL = '__switchmaster__:handover'
 const NO_CLIENT = / flags=\w*[MS]| name=sentinel-| argv-mem=10 .* cmd=client/
-const PAUSED_SCRIPT = / flags=\w*b.* cmd=(eval|evalsha|fcall|exec|s?publish) /
 const STAY_MS = { writer: 0, subscriber: 300, own: 5000, reading: 15_000 } as const
 
 type Kind = keyof typeof STAY_MS
@@ -40,8 +39,7 @@ export const drainClients = async (ask: (command: string) => Promise<unknown>): 
     await sleep(Math.max(0, began + 100 - performance.now())).then(list)
     await kill(all('writer'))
   }
-  while (all('own').some((line) => PAUSED_SCRIPT.test(line)) && performance.now() < began + 1000)
-    await sleep(50).then(list)
+  while (all('own').length > 0 && performance.now() < began + 1000) await sleep(20).then(list)
   if (!(await isReplica())) return
   await ask('CLIENT UNPAUSE')
 

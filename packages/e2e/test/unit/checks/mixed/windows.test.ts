@@ -64,6 +64,20 @@ test('a stale replica, unless a switchover reports success', () => {
   expect(windowsWith([sample('redis-0', 990, 'first')])).toEqual([])
 })
 
+test('a stale replica that has missed a failover lacks the writes of both masters', () => {
+  const stale = '127.0.0.1:7002'
+  const choice = selected(3000, stale) as SentinelEvent
+  const lines = [
+    adopted(1400),
+    { ...choice, payload: choice.payload.replace(/7000$/, '7001') },
+    sample(stale, 3050, 'third', { replid2: 'first', secondOffset: 11 }),
+  ]
+  expect(windowsWith(lines)).toEqual([
+    'stale replica promoted: redis-1 9..3100',
+    'stale replica promoted: redis-0 9..3100',
+  ])
+})
+
 test('a leader that the client does not hear', () => {
   expect(windowsWith([fault('cut', ['sentinel-0', 'client'], 900, 1400)])).toEqual([
     'leader not heard: redis-0 950..4000',
