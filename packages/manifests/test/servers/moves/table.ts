@@ -98,7 +98,9 @@ export const rowsFor = (mover: Mover): readonly Row[] => [
   { name: 'a stopped sentinel', before: (cluster) => cluster.stop(cluster.sentinels[2]) },
   {
     name: 'a frozen replica that wakes',
-    options: { downAfterMs: 5000, config: { 'min-replicas-to-write': '0' } },
+    // A replica that wakes after the programs' last survey is left to Sentinel, which first waits for this timeout.
+    waives: ['no repair by Sentinel'],
+    options: { failoverTimeoutMs: 10_000, downAfterMs: 5000, config: { 'min-replicas-to-write': '0' } },
     before: freezeReplica,
     during: (cluster) => cluster.resume(cluster.nodes[2]),
   },
