@@ -16,7 +16,7 @@ import { planSwitchover, type SwitchoverPlan } from './plan.js'
 import { type Config, checkHiddenReplicas, checkReadOnly, lacksMasterauth, replicationLogin } from './preflight.js'
 import type { OnWait } from './progress.js'
 import type { SwitchoverSentinels } from './sentinels.js'
-import { isFollowingUp, isSettling, unawareOf, wakeOf } from './wake.js'
+import { isSettling, unawareOf, wakeOf } from './wake.js'
 
 /** What is known and decided before anything is changed. */
 export interface Prepared extends SwitchoverPlan {
@@ -181,7 +181,7 @@ const plan = async (preparation: Preparation, master: AdminConnection, signal: A
   for (let hadWake = false; ; ) {
     const answers = await sentinels.reports()
     const settling = answers.reports.filter((report) => isSettling(report, master.address))
-    const isLate = settings.clock.now() >= waitUntil
+    const isLate = (): boolean => settings.clock.now() >= waitUntil
     let unaware: readonly string[] = []
     let wake: string | undefined
     try {
@@ -196,16 +196,15 @@ const plan = async (preparation: Preparation, master: AdminConnection, signal: A
       unaware = unawareOf(replicas, answers.reports)
       const [one] = unaware
       wake = wakeOf(replicas, info) ?? (one && `the sentinel ${one} still lists a replica with the master role`)
-      if (!isLate && settling.some(isFollowingUp)) wake ??= 'the failover hook is still running'
       if (wake === undefined) {
         const chosen = planSwitchover({ to, master: master.address, masterOffset: info.offset, replicas })
         return { master: master.address, leader, replicas, hidden, ...chosen }
       }
     } catch (refusal) {
       const isTransient = (hadWake || settling.length > 0) && TRANSIENT.has((refusal as SwitchoverRefusedError).reason)
-      if (isLate || !(isTransient || settling.some(({ isFailingOver }) => isFailingOver))) throw refusal
+      if (isLate() || !(isTransient || settling.some(({ isFailingOver }) => isFailingOver))) throw refusal
     }
-    if (wake && isLate) {
+    if (wake && isLate()) {
       throw new SwitchoverRefusedError(
         'unsettled',
         `an earlier failover has not finished: ${wake}; the sentinels normally complete it in about ten seconds: ` +

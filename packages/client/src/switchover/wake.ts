@@ -1,5 +1,5 @@
 import { type Address, formatAddress, sameAddress } from '../base/address.js'
-import { hasFailoverHook, hasFlag } from '../sentinels/answer.js'
+import { hasFlag } from '../sentinels/answer.js'
 import type { HistoryPoint } from '../server/replication.js'
 import type { ReplicaReport } from './inspect.js'
 import type { SentinelReport } from './leader.js'
@@ -22,12 +22,6 @@ const SETTLING_MS = 3000
 /** Whether this sentinel has only just switched to that master, or still repoints the replicas to it. */
 export const isSettling = ({ master, claim, masterForMs = 0, doubt }: SentinelReport, current: Address): boolean =>
   sameAddress(master, current) && !doubt && claim.epoch > 0 && masterForMs < SETTLING_MS
-
-/** Every sentinel's hook runs again 0.7 s after a switch, and may pause the former master, which is a candidate now. */
-const FOLLOW_UP_MS = 1500
-
-export const isFollowingUp = (settling: SentinelReport): boolean =>
-  hasFailoverHook(settling) && (settling.masterForMs ?? 0) < FOLLOW_UP_MS
 
 /**
  * The sentinels that have not seen yet that a former master is a replica by now: they ask every ten seconds. One of them

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
 import type { ReplicaReport } from '../../../src/switchover/inspect.js'
 import type { SentinelReport } from '../../../src/switchover/leader.js'
-import { isFollowingUp, isSettling, unawareOf } from '../../../src/switchover/wake.js'
-import { A, idle, MASTER } from './reports.js'
+import { unawareOf } from '../../../src/switchover/wake.js'
+import { idle } from './reports.js'
 
 const former = { host: '10.0.0.1', port: 6379 }
 
@@ -18,20 +18,6 @@ const report = (flags: string, role: string): SentinelReport =>
   idle({
     replicas: [{ ...former, status: 'up', offset: 1, priority: 100, record: { flags, 'role-reported': role } }],
   })
-
-it('a sentinel settles only after a switch to this master, and only its hook follows up', () => {
-  const fresh = idle({ masterForMs: 700 })
-  const others = [
-    { masterForMs: 3000 },
-    { master: A },
-    { doubt: 'failing-over' as const },
-    { claim: { address: MASTER, epoch: 0 } },
-  ]
-  expect(isSettling(fresh, MASTER)).toBe(true)
-  expect(others.filter((more) => isSettling({ ...fresh, ...more }, MASTER))).toEqual([])
-  const hooked = { ...fresh, record: { 'notification-script': '/scripts/failover-hook.sh' } }
-  expect([hooked, fresh, { ...hooked, masterForMs: 1500 }].map(isFollowingUp)).toEqual([true, false, false])
-})
 
 it('a sentinel may demote a replica that it has last seen as a master, unless it cannot reach it', () => {
   expect(unawareOf([replica('slave')], [report('slave', 'master')])).toEqual(['s1'])

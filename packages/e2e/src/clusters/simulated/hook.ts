@@ -17,8 +17,8 @@ type Info = ReadonlyMap<string, string>
 type Fields = Readonly<Record<string, string>>
 type Vote = readonly [down: number, leader: string, epoch: number]
 
-/** The states of `compare_with_promoted`. `master` includes `diverged`, which the hook treats alike. */
-type NodeState = 'follows' | 'paused' | 'linked' | 'unlinked' | 'ahead' | 'master' | 'unrelated' | 'silent'
+/** The states of `compare_with_promoted`. `diverged` includes `unpaused`, and `unrelated` includes `master`. */
+type NodeState = 'follows' | 'paused' | 'linked' | 'unlinked' | 'ahead' | 'diverged' | 'unrelated' | 'silent'
 type States = ReadonlyMap<ClusterNode, NodeState>
 
 interface HookContext {
@@ -54,7 +54,7 @@ const compareWithPromoted = (info: Info, isPaused: boolean, chosen: Info, { port
   const isAhead = isFormer && Number(info.get('master_repl_offset')) >= Number(chosen.get('second_repl_offset'))
   if (!info.has('role')) return 'silent'
   if (info.get('master_port') === String(port)) return 'follows'
-  if (info.get('role') === 'master') return isFormer && isPaused && !isAhead ? 'paused' : 'master'
+  if (info.get('role') === 'master' && isFormer) return isPaused && !isAhead ? 'paused' : 'diverged'
   if (!isFormer && info.get('master_replid') !== chosen.get('master_replid')) return 'unrelated'
   if (isAhead) return 'ahead'
   return info.get('master_link_status') === 'up' ? 'linked' : 'unlinked'
@@ -63,7 +63,7 @@ const compareWithPromoted = (info: Info, isPaused: boolean, chosen: Info, { port
 const hasEarlyObstacle = ({ oldMaster, newMaster }: HookContext, view: View, states: States): boolean => {
   const isSilent = (node: ClusterNode): boolean => node !== newMaster && (states.get(node) ?? 'silent') === 'silent'
   return (
-    [...states.values()].some((state) => /ahead|master|unrelated/.test(state)) ||
+    [...states.values()].some((state) => /ahead|diverged|unrelated/.test(state)) ||
     view.connected.some(isSilent) ||
     (isSilent(oldMaster) && [...states.values()].includes('linked') && !view.flags.includes('s_down')) ||
     view.peers.length < Math.max(1, view.majority - 1) ||
@@ -113,9 +113,9 @@ class HookRun {
     const oldState = states.get(oldMaster) ?? 'silent'
     const isDemoted = `${due} follows`.includes(oldState)
     if (!isDemoted) await sleep(300)
-    if (oldState === 'master' && (await this.#info(oldMaster)).get('role') !== 'slave')
+    if (oldState === 'diverged' && (await this.#info(oldMaster)).get('role') !== 'slave')
       await this.#ask(oldMaster, 'CLIENT KILL TYPE normal', 'CLIENT KILL TYPE pubsub')
-    else if (isDemoted || oldState === 'master') await this.#drainClients()
+    else if (isDemoted || oldState === 'diverged') await this.#drainClients()
     await forNodes(`${due} ${alsoSave}`, 'CONFIG REWRITE')
     return true
   }
@@ -124,7 +124,9 @@ class HookRun {
     const { oldMaster, newMaster, pauseMs } = this.#context
     const isEarly = view.master === oldMaster
     const describe = async (node: ClusterNode): Promise<[ClusterNode, NodeState]> => {
-      const pauses = node === oldMaster && (isEarly || (await this.#info(node)).get('role') === 'master')
+      const pauses =
+        node === oldMaster &&
+        (isEarly || compareWithPromoted(await this.#info(node), false, await chosen, newMaster) === 'diverged')
       if (pauses && !(await this.pause())) return [node, 'silent']
       return [node, compareWithPromoted(await this.#info(node), pauses, await chosen, newMaster)]
     }

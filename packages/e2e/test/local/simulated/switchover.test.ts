@@ -1,6 +1,5 @@
 // The client's switchover without the hook. Times are virtual, so they do not depend on the machine.
 import { expect, it, vi } from 'vitest'
-import { atNight } from '../../rounds.js'
 import { run } from './run.js'
 
 vi.setConfig({ testTimeout: 300_000 })
@@ -49,14 +48,11 @@ const scenario = (body: string, servers: object = {}) =>
 const CLEAN = { sealed: true, left: [], lost: 0, followers: 2, failovers: 1 }
 const MAY_NOT_ANNOUNCE = "await grant(sentinels, '-publish');"
 
-it.each([1, ...atNight(2)])(
-  'two switchovers in direct succession announce their promotions, with %i replicas',
-  (replicas) => {
-    const result = scenario('await move(); await move({}, master)', { replicas })
-    expect(result).toMatchObject({ ...CLEAN, followers: replicas, failovers: 2, byLeader: 0 })
-    expect(Math.max(result.gapMs, result.pausedMs)).toBeLessThan(500)
-  },
-)
+it.each([1, 2])('two switchovers in direct succession announce their promotions, with %i replicas', (replicas) => {
+  const result = scenario('await move(); await move({}, master)', { replicas })
+  expect(result).toMatchObject({ ...CLEAN, followers: replicas, failovers: 2, byLeader: 0 })
+  expect(Math.max(result.gapMs, result.pausedMs)).toBeLessThan(500)
+})
 
 it("a user who may not announce waits for Sentinel, and this client's writes do not", () => {
   const result = scenario(`${MAY_NOT_ANNOUNCE} await move(); await move()`)
@@ -69,7 +65,7 @@ it('a replica that the user may not repoint is left to the leader', () => {
   expect(result).toMatchObject({ ...CLEAN, byLeader: 1 })
 })
 
-it.each(atNight('hidden'))('a %s replica is repointed', () => {
+it('a hidden replica is repointed', () => {
   const result = scenario(`
     await cluster.command(replicas[1], 'CONFIG', 'SET', 'replica-priority', 0)
     await cluster.command(replicas[1], 'CONFIG', 'SET', 'replica-announced', 'no')
@@ -78,7 +74,7 @@ it.each(atNight('hidden'))('a %s replica is repointed', () => {
   expect(result).toMatchObject({ ...CLEAN, byLeader: 0 })
 })
 
-it.each(atNight('freezes'))('a sentinel that %s does not prolong the pause by a timeout', () => {
+it('a sentinel that freezes does not prolong the pause by a timeout', () => {
   const result = scenario('await move({ accepted: () => cluster.pause(sentinels.find((one) => one !== leader)) })')
   expect(result).toMatchObject({ ...CLEAN, byLeader: 0 })
   expect(result.pausedMs).toBeLessThan(700)

@@ -37,7 +37,7 @@ complete_move() {
   move_is_demoted=yes
   case "$outcome $move_nodes" in
     *" $old_master,follows"*) drain_clients ask_old_master ;;
-    *" $old_master,paused"* | *" $old_master,diverged"* | *" $old_master,master"*) release_undemoted ;;
+    *" $old_master,paused"* | *" $old_master,diverged"* | *" $old_master,unpaused"*) release_undemoted ;;
     # Saving blocks a replica, and clients are waiting for its resync.
     *) move_is_demoted='' && sleep 0.3 ;;
   esac
@@ -173,10 +173,16 @@ verify_promotion() {
   local facts
   move_obstacle="the sentinel reports $view_master as master"
   case $view_master in "$old_master" | "$new_master") ;; *) return 1 ;; esac
-  # Clients wait for whatever follows the promotion, so the survey runs beside it, and is repeated only if a node may have got further.
-  facts=$(survey & await_promotion && wait)
-  case $view_master/$facts in "$new_master"/* | *' paused master '*) ;; *' up' | *" up$NEWLINE"*) facts=$facts$NEWLINE$(survey) ;; esac
+  # Clients wait for whatever follows the promotion, so the survey runs beside it, and is repeated only if a node can get further.
+  # After the announcement, the old master is paused only once its history shows that no later failover has promoted it.
+  facts=$(survey "$view_master" & await_promotion && wait)
   move_nodes=$(echo "$facts" | compare_with_promoted "$new_master")
+  case "$view_master/ $move_nodes" in
+    *,paused*) ;;
+    "$old_master"/*,linked* | *" $old_master,unpaused"*)
+      move_nodes=$({ echo "$facts" && survey "$old_master"; } | compare_with_promoted "$new_master")
+      ;;
+  esac
   move_obstacle="$new_master has not been promoted"
   # An announced master that has died is replaced like any other, and the old one's clients must still leave.
   case $view_master/$facts in *'chosen master'*) ;; *'chosen slave'* | "$old_master"/*) return 1 ;; esac
@@ -195,17 +201,13 @@ await_promotion() {
     END { print "chosen", info["role"], info["master_replid"], info["master_replid2"], info["second_repl_offset"] }'
 }
 
-# survey: asks the other nodes at once, and prints describe_node of each. The offset of a master is final only under a pause.
+# survey NODE-TO-PAUSE: asks the other nodes at once, and prints describe_node of each. The offset of a master is final only under a pause.
 survey() (
   ASK_TIMEOUT=$survey_seconds
   for address in $view_nodes; do
     [ "$address" != "$new_master" ] || continue
-    {
-      if [ "$address" = "$old_master" ] && { [ "$view_master" = "$old_master" ] || ask_old_master INFO replication | grep -q ^role:master; }; then
-        pause_writes "$pause_ms" ask_old_master || exit
-      fi
-      ask_member "$address" INFO replication
-    } | describe_node "$address" &
+    { { [ "$address" != "$1" ] || pause_writes "$pause_ms" ask_old_master; } && ask_member "$address" INFO replication; } |
+      describe_node "$address" &
   done
   wait
 )
@@ -229,6 +231,7 @@ describe_node() {
 #   unlinked   the same, without a connection
 #   ahead      it is a replica with data that the promoted node lacks
 #   diverged   it is the old master, accepts no writes, and has such data
+#   unpaused   it is the old master, and may accept writes
 #   master     it is any other master
 #   unrelated  it is a replica with another history, or none
 #   silent
@@ -241,7 +244,7 @@ compare_with_promoted() {
         $0 = latest[address]; paused = $3 == "paused"; role = $4; history = $5; ahead = history == former && $6 >= end
         if (role == "") state = "silent"
         else if ($7 == new) state = "follows"
-        else if (role == "master") state = history != former || !paused ? "master" : ahead ? "diverged" : "paused"
+        else if (role == "master") state = history != former ? "master" : !paused ? "unpaused" : ahead ? "diverged" : "paused"
         else if (history != former && history != current) state = "unrelated"
         else state = ahead ? "ahead" : $8 == "up" ? "linked" : "unlinked"
         printf "%s,%s ", address, state
@@ -255,7 +258,7 @@ early_obstacle() {
   awk -F, -v RS=' ' -v old="$old_master" -v new="$new_master" -v connected="$view_connected" -v flags="$view_flags" -v script="$view_script" \
     -v peers="$view_peers" -v majority="$view_majority" -v leads="$((view_own_epoch > view_epoch))" '
     $2 == "ahead" || $2 == "diverged" { obstacle = $1 " has writes that the promoted node lacks" }
-    $2 == "master" { obstacle = $1 " may be accepting writes" }
+    $2 == "master" || $2 == "unpaused" { obstacle = $1 " may be accepting writes" }
     $2 == "unrelated" { obstacle = $1 " needs a full resync" }
     $2 == "linked" { linked = 1 }
     $2 != "silent" { replied[$1] }

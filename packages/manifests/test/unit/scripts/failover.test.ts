@@ -7,7 +7,7 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
   test.each([
     ['OK role:master master_replid:h master_repl_offset:99', 'paused'],
     ['OK role:master master_replid:h master_repl_offset:100', 'diverged'],
-    ['NOPERM role:master master_replid:h master_repl_offset:99', 'master'],
+    ['NOPERM role:master master_replid:h master_repl_offset:99', 'unpaused'],
     ['OK role:master master_replid:other master_repl_offset:5', 'master'],
     ['role:slave master_link_status:up master_replid:h master_repl_offset:9', 'linked'],
     ['role:slave master_link_status:up master_replid:next master_repl_offset:1000', 'linked'],
@@ -41,6 +41,17 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
       view_majority=2 view_epoch=4 view_own_epoch=5 ${view}
       early_obstacle`
     expect(run(script, `${nodes} \n`)).toBe(obstacle)
+  })
+
+  test.each([
+    ['h', 'pause old,paused'],
+    ['promoted-again', 'old,master'],
+  ])('after the announcement, an old master with the history %s gives "%s"', (history, expected) => {
+    const script = `old_master=old new_master=new view_master=new view_nodes='old new'
+      await_promotion() { echo chosen master next h 100; }
+      ask_old_master() { case $1 in CLIENT) printf 'pause ' >&3; echo OK ;; *) printf 'role:master\\nmaster_replid:${history}\\nmaster_repl_offset:9\\n' ;; esac; }
+      verify_promotion 3>&1; echo $move_nodes`
+    expect(run(script)).toBe(expected)
   })
 
   const SETTLED = 'ip new port 1 flags master new 1'
