@@ -21,36 +21,46 @@ pause_writes() {
 # ask_member ADDRESS COMMAND...: a node that is stopping reaches its own server by another address.
 ask_member() { if [ "$1" = "$old_master" ]; then shift && ask_old_master "$@"; else ask_node "$@"; fi; }
 
-# complete_move: takes the steps from "verify" on, after read_view. Fails, and sets move_obstacle, if it may not repoint yet. Otherwise
-# it sets move_is_demoted. ALSO_REPOINT and ALSO_SAVE name further states of compare_with_promoted.
+# complete_move: takes the steps from "verify" on, after read_view. Returns 1 if it may not repoint yet, and 2 if the old master is not
+# demoted. Starting redis-cli takes longer than any step, so each step connects at once, and waits for a permit from the previous one.
+# shellcheck disable=SC2086 # one permit for each word
 complete_move() {
-  local outcome states="paused linked unlinked ${ALSO_REPOINT:-}"
-  verify_promotion || return 1
-  move_obstacle="the sentinels have not agreed on $new_master in time"
-  outcome=$({ { (exec >&4 4>&- && announce_promotion) && for_nodes "$states" permit; } | for_nodes "$states" repoint 3<&0; } 4>&1)
-  case $outcome in
+  { { verify_promotion >&4 && permit self $view_peers; } | announce_promotion 3<&0; } 4>&1 | finish_move 3<&0
+}
+
+# permit WORD...: a permit is one byte, so that several readers can share a pipe.
+permit() { for _; do echo; done; }
+
+# finish_move: reads the nodes' states, the permits and the sentinels' agreement. ALSO_REPOINT and ALSO_SAVE name further states.
+finish_move() {
+  local agreement repointed result=0 states="paused linked unlinked ${ALSO_REPOINT:-}"
+  read -r move_nodes || return 1
+  repointed=$(for_nodes "$states" repoint)
+  while read -r agreement && [ -z "$agreement" ]; do :; done
+  # shellcheck disable=SC2086 # one permit for each word
+  case $agreement in
     # A leader that is still at work limits the number of simultaneous full resyncs.
-    agreed,leads*) ;;
-    agreed*) for_nodes ahead permit | for_nodes ahead repoint 3<&0 >/dev/null && states="$states ahead" ;;
-    *) return 1 ;;
+    agreed,leads) ;;
+    agreed) permit $move_nodes 2>/dev/null | for_nodes ahead repoint 3<&0 >/dev/null && states="$states ahead" ;;
+    *) log "not repointing: the sentinels have not agreed on $new_master in time" && return 1 ;;
   esac
-  move_is_demoted=yes
-  case "$outcome $move_nodes" in
+  case "$repointed $move_nodes" in
     *" $old_master,follows"*) drain_clients ask_old_master ;;
-    *" $old_master,paused"* | *" $old_master,diverged"* | *" $old_master,unpaused"*) release_undemoted ;;
+    *" $old_master,paused"* | *" $old_master,diverged"* | *" $old_master,unpaused"*) release_undemoted || result=2 ;;
     # Saving blocks a replica, and clients are waiting for its resync.
-    *) move_is_demoted='' && sleep 0.3 ;;
+    *) result=2 && sleep 0.3 ;;
   esac
   for_nodes "$states ${ALSO_SAVE:-}" save_role
+  return "$result"
 }
 
 # release_undemoted: first gives the clients that follow the sentinels the time to leave, and a switchover the time to demote it.
 release_undemoted() {
   sleep 0.3
-  ! is_replica ask_old_master || { drain_clients ask_old_master; return; }
-  move_is_demoted=''
+  ! is_replica ask_old_master || { drain_clients ask_old_master; return 0; }
   log "WARNING: $old_master may have data that $new_master lacks, which Sentinel will discard"
   disconnect_clients ask_old_master && log "disconnected the clients of $old_master"
+  return 1
 }
 
 # for_nodes "STATE..." FUNCTION: calls it in parallel with the address of each node in one of these states.
@@ -59,9 +69,7 @@ for_nodes() (
   wait
 )
 
-# repoint ADDRESS: connects, waits for a permit on descriptor 3, and prints the node's new state. Connecting early matters, because
-# clients find an announced master at once, and min-replicas-to-write refuses them until it has a replica. Without a permit, the
-# command has no port and fails.
+# repoint ADDRESS: prints the node's new state. Without a permit on descriptor 3, the command has no port and fails.
 repoint() {
   local reply
   reply=$({ read -r _ <&3 && printf %s "${new_master##*:}"; } |
@@ -72,9 +80,6 @@ repoint() {
     *) log "WARNING: could not repoint $1: ${reply:-no reply}" >&2 ;;
   esac
 }
-
-# A permit is one byte, so that several readers can share a pipe.
-permit() { echo; }
 
 save_role() { ASK_TIMEOUT=5 expect_ok "save the role of $1" ask_twice ask_member "$1" CONFIG REWRITE; }
 
@@ -118,16 +123,19 @@ EOF
   case $view_epoch/${view_master##*:} in /* | */ | *[!0-9/]*) return 1 ;; esac
 }
 
-# announce_promotion: gives every sentinel the leader's hello message. Succeeds once a majority has stored it and knows of no rival.
-# For a master that is announced already, most of those that reply are enough, because Sentinel itself needs no more.
+# announce_promotion: gives every sentinel the leader's hello message. Permits the repointing once a majority has stored it and
+# knows of no rival. For a master that is announced already, most of those that reply are enough, as Sentinel itself needs no more.
 announce_promotion() {
-  local peer epoch="$view_epoch" needed=''
-  [ "$view_master" = "$new_master" ] || epoch=$view_own_epoch needed=$view_majority
+  local peer agreement epoch="$view_epoch" needed=''
+  # The survey of an announced master has no time limit, so a connection could time out while it waits.
+  if [ "$view_master" = "$new_master" ]; then read -r _ || return; else epoch=$view_own_epoch needed=$view_majority; fi
   read_clock
-  {
+  agreement=$({
     send_hello "$view_sentinel" "$epoch" &
     for peer in $view_peers; do peer=${peer%,*} && { send_hello "${peer%,*}:${peer#*,}" "$epoch" & }; done
-  } | count_agreement $((REPLY + 1500)) "$needed"
+  } | count_agreement $((REPLY + 1500)) "$needed") || return
+  # shellcheck disable=SC2086 # one permit for each word
+  permit $view_nodes && echo "$agreement"
 }
 
 # count_agreement DEADLINE [NEEDED]: reads the lines of send_hello, and prints "agreed" or "agreed,leads", or fails. With NEEDED, it does
@@ -145,6 +153,7 @@ count_agreement() {
 # send_hello SENTINEL EPOCH: prints whether it then agrees, still leads this failover, already replaces the new master, or differs.
 send_hello() {
   {
+    [ "$view_master" = "$new_master" ] || read -r _ <&3 || exit
     vote_query
     if find_sender "$1" || { read_view "$1" && find_sender "$1"; }; then
       echo "PUBLISH __sentinel__:hello $REPLY,$2,$MASTER_NAME,${new_master%:*},${new_master##*:},$2"
@@ -168,11 +177,10 @@ find_sender() {
 
 # --- The data nodes ---
 
-# verify_promotion: sets move_nodes to the output of compare_with_promoted. Fails if the promotion may not be announced.
+# verify_promotion: prints the line of compare_with_promoted, or logs why the promotion may not be announced and fails.
 verify_promotion() {
-  local facts
-  move_obstacle="the sentinel reports $view_master as master"
-  case $view_master in "$old_master" | "$new_master") ;; *) return 1 ;; esac
+  local facts obstacle=''
+  case $view_master in "$old_master" | "$new_master") ;; *) log "not repointing: the master is now $view_master" >&2 && return 1 ;; esac
   # Clients wait for whatever follows the promotion, so the survey runs beside it, and is repeated only if a node can get further.
   # After the announcement, the old master is paused only once its history shows that no later failover has promoted it.
   facts=$(survey "$view_master" & await_promotion && wait)
@@ -183,14 +191,15 @@ verify_promotion() {
       move_nodes=$({ echo "$facts" && survey "$old_master"; } | compare_with_promoted "$new_master")
       ;;
   esac
-  move_obstacle="$new_master has not been promoted"
+  if [ "$view_master" = "$old_master" ]; then
+    obstacle=$(echo "$move_nodes" | early_obstacle)
+    # By then Sentinel announces the promotion itself, or has given it up.
+    is_before $((view_read_at + (pause_ms < 1000 ? pause_ms : 1000))) || obstacle='the steps are running late'
+  fi
   # An announced master that has died is replaced like any other, and the old one's clients must still leave.
-  case $view_master/$facts in *'chosen master'*) ;; *'chosen slave'* | "$old_master"/*) return 1 ;; esac
-  [ "$view_master" = "$old_master" ] || return 0
-  move_obstacle=$(echo "$move_nodes" | early_obstacle)
-  # By then Sentinel announces the promotion itself, or has given it up.
-  is_before $((view_read_at + (pause_ms < 1000 ? pause_ms : 1000))) || move_obstacle='the steps are running late'
-  [ -z "$move_obstacle" ]
+  case $view_master/$facts in *'chosen master'*) ;; *'chosen slave'* | "$old_master"/*) obstacle="$new_master has not been promoted" ;; esac
+  [ -z "$obstacle" ] || { log "waiting for Sentinel: $obstacle" >&2 && return 1; }
+  echo "$move_nodes"
 }
 
 # await_promotion: prints "chosen ROLE HISTORY-ID FORMER-HISTORY-ID END-OFFSET" for the chosen node, if it replies.

@@ -120,7 +120,7 @@ hand_over() {
   fi
   begin_step
   if ! retry_step 90 9 complete_switchover; then
-    log "$switch_new was promoted, but $move_obstacle. $switch_old is left paused for the sentinels to demote"
+    log "$switch_new was promoted, but was not announced, or $switch_old did not confirm its demotion. It is left paused for the sentinels to demote"
     return 2
   fi
 }
@@ -370,10 +370,9 @@ failover_is_abandoned() {
 # complete_switchover: succeeds once the old master is a replica, and its clients are released.
 complete_switchover() {
   # The promoted node has every write, so only a replication ping can have put the old master ahead.
-  local name ALSO_REPOINT=diverged old_master="$switch_named" new_master="$switch_new"
+  local name ALSO_REPOINT=diverged ALSO_SAVE=follows old_master="$switch_named" new_master="$switch_new"
   pause_lasts 4 || extend_pause
   pause_lasts 0 || switch_pause_lapsed=yes
-  move_obstacle='no sentinel has announced it'
   for name in "$switch_sentinel" $(sentinel_names); do ! read_view "$name" || break; done
   # The hook may not reach a terminating pod, so a pod does not wait for it unless the user has a script too.
   if [ "$view_script" = notification-script ] && hook_is_only_script; then view_script=''; fi
@@ -383,13 +382,9 @@ complete_switchover() {
     # A user's script needs the leader's own announcement, and the hook knows whether there is one.
     "$old_master/0") [ -z "$view_script" ] || return 1 ;;
   esac
-  if complete_move; then
-    move_obstacle='the old master did not confirm its demotion'
-    [ -n "$move_is_demoted" ]
-  else
-    # The hook may have demoted it before the next failover began.
-    is_replica ask_old_master && [ "$view_master" != "$old_master" ] && drain_clients ask_old_master
-  fi
+  complete_move && return
+  # The hook may have demoted it before the next failover began.
+  [ "$view_master" != "$old_master" ] && is_replica ask_old_master && drain_clients ask_old_master
 }
 
 # --- Refusing writes ---

@@ -150,8 +150,8 @@ lead() {
   # Only a user's script needs the leader's own events, and only the leader knows the renamed commands.
   [ "$view_script${SWITCHMASTER_NOTIFICATION_SCRIPT:-}" != notification-script ] || view_script=''
   ! conf_value rename-command || view_script=rename-command
-  complete_move && return
-  log "waiting for Sentinel: $move_obstacle"
+  complete_move
+  [ $? = 1 ] || return
   deadline=$((view_read_at + 12000))
   while sleep 0.1 && read_view "$host_address" && [ "$view_master" = "$old_master" ]; do
     is_before "$deadline" || { log "not repointing: the sentinel has not announced $new_master"; return; }
@@ -161,9 +161,12 @@ lead() {
 
 # follow_up: takes the steps that are left after the announcement.
 follow_up() {
-  move_obstacle="the sentinel does not report $new_master"
-  read_view "$host_address" && [ "$view_master" = "$new_master" ] && complete_move && return
-  log "not repointing: $move_obstacle"
+  if read_view "$host_address" && [ "$view_master" = "$new_master" ]; then
+    complete_move
+    [ $? = 1 ] || return
+  else
+    log "not repointing: the sentinel does not report $new_master"
+  fi
   # The next failover may have begun, which releases only the clients of its own old master.
   drain_clients ask_old_master
 }

@@ -50,7 +50,7 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
     const script = `old_master=old new_master=new view_master=new view_nodes='old new'
       await_promotion() { echo chosen master next h 100; }
       ask_old_master() { case $1 in CLIENT) printf 'pause ' >&3; echo OK ;; *) printf 'role:master\\nmaster_replid:${history}\\nmaster_repl_offset:9\\n' ;; esac; }
-      verify_promotion 3>&1; echo $move_nodes`
+      verify_promotion 3>&1`
     expect(run(script)).toBe(expected)
   })
 
@@ -68,7 +68,7 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
   ])('a sentinel that replies "%s" to the hello of epoch 5: "%s"', (replies, standing) => {
     const script = `MASTER_NAME=m old_master=old:1 new_master=new:1 view_id=leader view_peers='a,1,x b,1,y' text=$(cat)
       ask_sentinel() { grep -x 'PUBLISH __sentinel__:hello b,1,y,5,m,new,1,5' >/dev/null && echo "$text"; }
-      send_hello a:1 5`
+      view_master=old:1; permit one | send_hello a:1 5 3<&0`
     expect(run(script, replies.replaceAll(' ', '\n'))).toBe(standing)
   })
 

@@ -27,7 +27,7 @@ const caughtUp = (
 
 /** Stands for the steps from the verification on, which the hook shares. */
 const MOVE = `sentinel_names() { :; }; read_view() { view_master=$switch_new view_script=; }
-  complete_move() { move_is_demoted=$(ask_old_master MOVE "$new_master"); }`
+  complete_move() { [ "$(ask_old_master MOVE "$new_master")" = OK ]; }; is_replica() { false; }`
 
 /** A switchover whose servers do this, in parts of the shell; returns how it ended, and what it told the old master. */
 const handedOver = (command: (typeof SHELLS)[number], servers: string): readonly string[] =>
@@ -308,7 +308,7 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
   ])('with the script "%s" and the vote %i, it announces at the time and epoch %s', (script, vote, expected) => {
     const servers = `sleep() { now=$((now + 1)); }
       read_view() { view_master=$switch_named view_script=${script} view_epoch=4 view_own_epoch=${vote}; }
-      complete_move() { echo "announced $now $view_own_epoch"; move_is_demoted=yes; }`
+      complete_move() { echo "announced $now $view_own_epoch"; }`
     expect(switched(servers)).toContain(`announced ${expected}`)
   })
 
