@@ -39,7 +39,7 @@ release_writers() {
   list_clients "$@" || return 1
   if has_clients writer; then
     # A replica executes PUBLISH, and a publisher that lost the reply would send its message again.
-    expect_ok "pause the old master's publishers" pause_writes 3000 ask_twice "$@"
+    expect_ok "pause the old master's publishers" pause_writes 1000 ask_twice "$@"
     while is_before $((began + 100)); do sleep 0.01; done
     list_clients "$@" || return 1
     has_clients own || [ "$(echo "$clients" | grep -c writer)" -le 500 ] || kill_clients TYPE normal "$@"

@@ -96,26 +96,25 @@ vote_query() { echo "SENTINEL IS-MASTER-DOWN-BY-ADDR ${old_master%:*} ${old_mast
 #   view_master, view_epoch, view_flags   Its master. The epoch is read first, so that it is never too new for the address.
 #   view_id, view_own_epoch               Its ID, and the epoch of the failover that it leads, or 0.
 #   view_nodes                            The data nodes that are worth asking. The address of a crashed master may drop packets.
-#   view_connected                        The replicas that it would repoint, with "hidden" for those that it does not list.
+#   view_hidden                           The number of replicas that it does not list.
 #   view_peers, view_majority             The other sentinels that are up, each as HOST,PORT,ID, and the size of a majority.
 #   view_script                           The setting by which it runs a script, if any. A client-reconfig-script comes first.
 read_view() {
   local refusal
   read_clock && view_read_at=$REPLY view_sentinel=$1
-  IFS='|' read -r view_master view_epoch view_flags view_id view_own_epoch view_nodes view_connected view_peers view_majority view_script refusal <<EOF
+  IFS='|' read -r view_master view_epoch view_flags view_id view_own_epoch view_nodes view_hidden view_peers view_majority view_script refusal <<EOF
 $({ printf 'SENTINEL %s %s\n' MASTER "$MASTER_NAME" REPLICAS "$MASTER_NAME" SENTINELS "$MASTER_NAME" MYID ''
   vote_query && echo "SENTINEL GET-MASTER-ADDR-BY-NAME $MASTER_NAME"; } | ask_sentinel "$1" | awk "$READ_SENTINEL"'
     field ~ /^(notification|client-reconfig)-script$/ { script = field }
     field == "flags" {
       address = " " value["ip"] ":" value["port"]
-      if (/slave/) { listed++; if (!/s_down/) nodes = nodes address; if (!/disconnected/) connected = connected address }
+      if (/slave/) { listed++; if (!/s_down/) nodes = nodes address }
       else if (flags == "") { flags = $0; if (!/s_down|disconnected/) nodes = address }
       else if (!/s_down|disconnected/) peers = peers " " value["ip"] "," value["port"] "," value["runid"]
     }
     END {
-      if (value["num-slaves"] > listed + 0) connected = connected " hidden"
       id = line[NR - 5]; leads = flags ~ /failover_in_progress/ && id == line[NR - 3]; OFS = "|"
-      print line[NR - 1] ":" line[NR], value["config-epoch"], flags, id, (leads ? line[NR - 2] : 0), nodes, connected, peers,
+      print line[NR - 1] ":" line[NR], value["config-epoch"], flags, id, (leads ? line[NR - 2] : 0), nodes, value["num-slaves"] - listed, peers,
         int((value["num-other-sentinels"] + 1) / 2) + 1, script, refusal
     }')
 EOF
@@ -264,16 +263,17 @@ compare_with_promoted() {
 # early_obstacle: reads those states, and prints why the announcement has to be left to the leader, if there is a reason. A leader
 # that gets the hello drops its failover, so nothing may remain that only the leader would do.
 early_obstacle() {
-  awk -F, -v RS=' ' -v old="$old_master" -v new="$new_master" -v connected="$view_connected" -v flags="$view_flags" -v script="$view_script" \
+  awk -F, -v RS=' ' -v old="$old_master" -v hidden="$view_hidden" -v flags="$view_flags" -v script="$view_script" \
     -v peers="$view_peers" -v majority="$view_majority" -v leads="$((view_own_epoch > view_epoch))" '
     $2 == "ahead" || $2 == "diverged" { obstacle = $1 " has writes that the promoted node lacks" }
     $2 == "master" || $2 == "unpaused" { obstacle = $1 " may be accepting writes" }
     $2 == "unrelated" { obstacle = $1 " needs a full resync" }
     $2 == "linked" { linked = 1 }
-    $2 != "silent" { replied[$1] }
+    $2 == "silent" && $1 != old { obstacle = $1 " does not reply" }
+    $2 != "silent" && $1 == old { replied = 1 }
     END {
-      for (n = split(connected, node, " "); n > 0; n--) if (node[n] != new && !(node[n] in replied)) obstacle = "a replica is out of reach: " node[n]
-      if (!(old in replied) && linked && flags !~ /s_down/) obstacle = old " does not reply, but still has replicas"
+      if (hidden > 0) obstacle = "a replica is hidden"
+      if (!replied && linked && flags !~ /s_down/) obstacle = old " does not reply, but still has replicas"
       if (peers == "" || split(peers, node, " ") + 1 < majority + 0) obstacle = "too few other sentinels are up"
       if (!leads) obstacle = "the sentinel does not lead the failover"
       print (script == "" ? obstacle : "the sentinel has a " script)

@@ -54,9 +54,9 @@ export const epochToAnnounce = ({ before, promoted, voters, verified }: Situatio
 
   // A leader that gets the hello drops its failover: it repoints nobody, and its scripts miss their events.
   if (!leader || leader.record['notification-script'] || leader.record['client-reconfig-script']) return 'leader'
-  const connected = leader.replicas.filter(({ record }) => !hasFlag(record, 'disconnected'))
+  const up = leader.replicas.filter(({ record }) => !hasFlag(record, 's_down'))
   const isVerified = (node: Address): boolean => [promoted, ...verified].some((other) => sameAddress(node, other))
   const hidden = verified.filter((node) => ![before.master, ...leader.replicas].some((one) => sameAddress(one, node)))
-  const isComplete = [before.master, ...connected].every(isVerified) && hidden.length >= leader.hiddenCount
+  const isComplete = [before.master, ...up].every(isVerified) && hidden.length >= leader.hiddenCount
   return isComplete ? leader.vote.epoch : 'leader'
 }

@@ -87,7 +87,7 @@ export const drainClients = async (
   const releaseWriters = async (): Promise<boolean> => {
     if (all('writer').length === 0) return true
     // A replica executes PUBLISH, and a publisher that lost the reply would send its message again.
-    await ask(['CLIENT', 'PAUSE', '3000', 'WRITE'])
+    await ask(['CLIENT', 'PAUSE', String(LEAVE_MS), 'WRITE'])
     await sleep(clock, Math.max(0, startedAt + GRACE_MS - clock.now()))
     if (!(await list())) return false
     if (all('own').length === 0 && all('writer').length > MOST_KILLS) await ask(KILL_NORMAL)

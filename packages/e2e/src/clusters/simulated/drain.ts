@@ -35,7 +35,7 @@ export const drainClients = async (ask: (command: string) => Promise<unknown>): 
   const began = performance.now()
   await list()
   if (all('writer').length > 0) {
-    await ask('CLIENT PAUSE 3000 WRITE')
+    await ask('CLIENT PAUSE 1000 WRITE')
     await sleep(Math.max(0, began + 100 - performance.now())).then(list)
     await kill(all('writer'))
   }

@@ -39,7 +39,6 @@ interface View {
   readonly id: string
   readonly ownEpoch: number
   readonly nodes: readonly ClusterNode[]
-  readonly connected: readonly ClusterNode[]
   readonly peers: readonly Fields[]
   readonly majority: number
 }
@@ -64,7 +63,7 @@ const hasEarlyObstacle = ({ oldMaster, newMaster }: HookContext, view: View, sta
   const isSilent = (node: ClusterNode): boolean => node !== newMaster && (states.get(node) ?? 'silent') === 'silent'
   return (
     [...states.values()].some((state) => /ahead|diverged|unrelated/.test(state)) ||
-    view.connected.some(isSilent) ||
+    view.nodes.some((node) => node !== oldMaster && isSilent(node)) ||
     (isSilent(oldMaster) && [...states.values()].includes('linked') && !view.flags.includes('s_down')) ||
     view.peers.length < Math.max(1, view.majority - 1) ||
     view.ownEpoch <= view.epoch
@@ -206,8 +205,9 @@ class HookRun {
     if (replies.length === 0) return undefined
     const [vote, id, reply, replicas, peers, address] = replies
     const master = fields(reply)
-    const without = (flag: string): ClusterNode[] =>
-      replicas.map(fields).flatMap(({ flags, port }) => (flags?.includes(flag) ? [] : serverAt(cluster, port)))
+    const up = replicas
+      .map(fields)
+      .flatMap(({ flags, port }) => (flags?.includes('s_down') ? [] : serverAt(cluster, port)))
     return {
       readAt,
       master: serverAt(cluster, address[1]),
@@ -215,8 +215,7 @@ class HookRun {
       flags: master.flags ?? '',
       id,
       ownEpoch: vote[1] === id ? vote[2] : 0,
-      nodes: without('s_down').concat(isUp(master) ? serverAt(cluster, master.port) : []),
-      connected: without('disconnected'),
+      nodes: up.concat(isUp(master) ? serverAt(cluster, master.port) : []),
       peers: peers.map(fields).filter(isUp),
       majority: majorityOf(peers.length + 1),
     }

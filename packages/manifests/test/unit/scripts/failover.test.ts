@@ -22,7 +22,7 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
   })
 
   test.each([
-    ['old,paused b,linked c,silent', '', ''],
+    ['old,paused b,linked', '', ''],
     ['old,silent b,unlinked', '', ''],
     ['b,linked', 'view_flags=s_down', ''],
     ['b,linked', '', 'old does not reply, but still has replicas'],
@@ -30,14 +30,14 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
     ['b,ahead', '', 'b has writes that the promoted node lacks'],
     ['old,paused b,master', '', 'b may be accepting writes'],
     ['old,paused b,unrelated', '', 'b needs a full resync'],
-    ['old,paused b,silent', '', 'a replica is out of reach: b'],
-    ['old,paused', 'view_connected=hidden', 'a replica is out of reach: hidden'],
+    ['old,paused b,silent', '', 'b does not reply'],
+    ['old,paused', 'view_hidden=1', 'a replica is hidden'],
     ['old,paused b,linked', 'view_majority=3', 'too few other sentinels are up'],
     ['old,paused b,linked', 'view_majority=1 view_peers=', 'too few other sentinels are up'],
     ['old,paused b,linked', 'view_own_epoch=0', 'the sentinel does not lead the failover'],
     ['old,paused b,linked', 'view_script=client-reconfig-script', 'the sentinel has a client-reconfig-script'],
   ])('with %s and "%s", the obstacle to announcing is "%s"', (nodes, view, obstacle) => {
-    const script = `old_master=old new_master=new view_connected=' new b' view_flags=master view_script= view_peers=' s,1,id'
+    const script = `old_master=old new_master=new view_hidden=0 view_flags=master view_script= view_peers=' s,1,id'
       view_majority=2 view_epoch=4 view_own_epoch=5 ${view}
       early_obstacle`
     expect(run(script, `${nodes} \n`)).toBe(obstacle)
