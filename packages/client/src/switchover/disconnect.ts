@@ -8,21 +8,21 @@ import type { WritePause } from './write-pause.js'
 /**
  * For how long after the pause each kind of connection stays open.
  *
+ * - `idle` has no paused command, so a replica would reply READONLY or UNBLOCKED at once. The demotion closes it.
+ * - `paused` hears nothing until the pause ends. It may be a Switchmaster client without the label, which leaves after the demotion.
+ *   The connection on which such a client polls for that counts too.
  * - `own` has this client's label, and leaves by itself. Its paused write is refused and retried; closing it would lose the outcome.
  * - `subscriber` waits for the messages that ioredis' publishers send when they have reconnected, which takes up to 250 ms.
  * - `reading` is a subscriber that has the label or a backlog, or may be in a handover.
  */
-const STAY_MS = { writer: 0, subscriber: 300, own: 5000, reading: 15_000 } as const
+const STAY_MS = { idle: 0, paused: 0, subscriber: 300, own: 5000, reading: 15_000 } as const
 type Kind = keyof typeof STAY_MS
 
-/** The time in which a Switchmaster client without the label withdraws its paused writes. */
-const GRACE_MS = 100
-
-/** A replica runs scripts and messages, so the pause waits for this long for the clients with the label to leave. */
-const LEAVE_MS = 1000
+/** The time for Switchmaster clients to leave. It is short, because the next failover could promote the paused node without its data. */
+const GRACE_MS = 120
 
 /** The server scans all connections for each CLIENT KILL, so closing 10,000 by their IDs takes a second. */
-const MOST_KILLS = 500
+const MOST_KILLS = 2000
 
 const KILL_NORMAL = ['CLIENT', 'KILL', 'TYPE', 'normal']
 const KILL_SUBSCRIBERS = ['CLIENT', 'KILL', 'TYPE', 'pubsub']
@@ -32,14 +32,26 @@ const NO_CLIENT = / flags=\w*[MS]| name=sentinel-\w+-(?:cmd|pubsub) | argv-mem=1
 
 const idOf = (line: string): number => Number.parseInt(line.slice('id='.length), 10)
 
-const kindOf = (line: string, isWritable: boolean, hasHandovers: boolean): Kind => {
+const linesOf = (list: unknown): string[] => String(list).match(/^id=.*/gm) ?? []
+
+const kindOf = (line: string, hasHandovers = false): Kind => {
   // A RESP3 subscriber can send other commands too.
   const onlyListens = / flags=\w*P.* cmd=(?:[ps]?(?:un)?subscribe|ping) /.test(line)
-  if (!onlyListens) return isLabeled(line) && !isWritable ? 'own' : 'writer'
+  const isPaused = / flags=\w*b.* cmd=(?!b[lrz]|xread|wait)| idle=[01] .* cmd=(?:NULL|auth|info|role) /.test(line)
+  if (!onlyListens) return isLabeled(line) ? 'own' : isPaused ? 'paused' : 'idle'
   // A handover adds a channel to the application's subscriptions.
   const mayHandOver = hasHandovers && !/ sub=0 | sub=1 psub=0 (?:ssub=0 )?multi=/.test(line)
   return isLabeled(line) || !line.includes(' omem=0 ') || mayHandOver ? 'reading' : 'subscriber'
 }
+
+const killCommands = (lines: readonly string[]): string[][] => [
+  ...(lines.filter((line) => STAY_MS[kindOf(line)] === 0).length > MOST_KILLS ? [KILL_NORMAL] : []),
+  ...lines.map((line) => ['CLIENT', 'KILL', 'ID', String(idOf(line))]),
+]
+
+/** Takes a master's CLIENT LIST, and returns the commands that belong in one request with its demotion. */
+export const killIdleCommands = (list: unknown): string[][] =>
+  killCommands(linesOf(list).filter((line) => !NO_CLIENT.test(line) && kindOf(line) === 'idle'))
 
 /**
  * Disconnects the former clients of a demoted master, and ends its pause. It leaves a master alone, and waits for subscribers no
@@ -70,44 +82,34 @@ export const drainClients = async (
   let cutoff = Infinity
   let handovers: number | undefined = 0
   const list = async (): Promise<boolean> => {
-    const lines: string[] = String(await ask(['CLIENT', 'LIST'])).match(/^id=.*/gm) ?? []
+    const lines = linesOf(await ask(['CLIENT', 'LIST']))
     // The link to the new master has got its ID at the demotion, so later connections have chosen a replica.
     const last = lines.find((line) => / flags=\w*M/.test(line)) ?? lines.at(-1)
     if (last) cutoff = Math.min(cutoff, idOf(last))
     clients = lines.filter((line) => idOf(line) <= cutoff && !NO_CLIENT.test(line))
     return last !== undefined
   }
-  const kind = (line: string): Kind => kindOf(line, info.includes('_read_only:0'), handovers !== 0)
-  const all = (wanted: Kind): string[] => clients.filter((line) => kind(line) === wanted)
-  const kill = async (lines: readonly string[]): Promise<boolean> => {
-    const commands = lines.map((line) => ['CLIENT', 'KILL', 'ID', String(idOf(line))])
-    while (commands.length > 0) if (!(await ask(...commands.splice(0, MOST_KILLS)))) return false
-    return true
-  }
-  const releaseWriters = async (): Promise<boolean> => {
-    if (all('writer').length === 0) return true
-    // A replica executes PUBLISH, and a publisher that lost the reply would send its message again.
-    await ask(['CLIENT', 'PAUSE', String(LEAVE_MS), 'WRITE'])
-    await sleep(clock, Math.max(0, startedAt + GRACE_MS - clock.now()))
-    if (!(await list())) return false
-    if (all('own').length === 0 && all('writer').length > MOST_KILLS) await ask(KILL_NORMAL)
-    return kill(all('writer'))
+  const has = (kind: Kind): boolean => clients.some((line) => kindOf(line) === kind)
+  const killDue = async (elapsedMs: number): Promise<boolean> => {
+    const stayMs = { ...STAY_MS, ...(info.includes('_read_only:0') && { own: 0 }) }
+    const due = clients.filter((line) => elapsedMs >= stayMs[kindOf(line, handovers !== 0)])
+    return due.length === 0 || (await ask(...killCommands(due))) !== undefined
   }
 
+  while ((await list()) && (has('paused') || has('own')) && clock.now() < startedAt + GRACE_MS) await sleep(clock, 20)
   if (!(await isReplica())) return [...refusals]
   pause.abandon()
-  if (!((await list()) && (await releaseWriters())) && (await isReplica())) await ask(KILL_NORMAL, KILL_SUBSCRIBERS)
-  while (all('own').length > 0 && clock.now() < startedAt + LEAVE_MS) await sleep(clock, 20).then(list)
-  if ((await isReplica()) && (await ask(['CLIENT', 'UNPAUSE']))) onUnpaused()
+  if (cutoff === Infinity || !(await killDue(0))) await ask(KILL_NORMAL, KILL_SUBSCRIBERS)
+  if (await ask(['CLIENT', 'UNPAUSE'])) onUnpaused()
 
   for (const unpausedAt = clock.now(); ; await sleep(clock, 100)) {
     const [count] = (await ask(['PUBSUB', 'NUMSUB', HANDOVER_CHANNEL])) ?? []
     handovers = Array.isArray(count) ? Number(count[1]) : undefined
     if ((clients.length === 0 && !handovers) || !(await list()) || !(await isReplica())) break
     const elapsedMs = clock.now() < deadline ? clock.now() - unpausedAt : Infinity
-    if (!(await kill(clients.filter((line) => elapsedMs >= STAY_MS[kind(line)])))) break
+    if (!(await killDue(elapsedMs))) break
     // This tells the subscribers that the publishers are gone.
-    if (handovers !== 0 && all('own').length === 0) await ask(['PUBLISH', HANDOVER_CHANNEL, ''])
+    if (handovers !== 0 && !has('own')) await ask(['PUBLISH', HANDOVER_CHANNEL, ''])
     if (elapsedMs >= STAY_MS.reading) break
   }
   return [...refusals]
@@ -116,10 +118,7 @@ export const drainClients = async (
 /**
  * Closes the clients' connections to the old master, as a sentinel does when it demotes one: a client that treats
  * READONLY like any other error would stay there for good. Call it only once the sentinels name the new master, so that
- * the clients reconnect to that. Resolves with whether the node has confirmed it.
+ * the clients reconnect to that.
  */
-export const disconnectClients = (pause: Pick<WritePause, 'tell'>): Promise<boolean> =>
-  pause.tell([KILL_NORMAL, KILL_SUBSCRIBERS]).then(
-    ([killed]) => !(killed instanceof Error),
-    () => false,
-  )
+export const disconnectClients = (pause: Pick<WritePause, 'tell'>): Promise<unknown> =>
+  pause.tell([KILL_NORMAL, KILL_SUBSCRIBERS]).catch(() => {})

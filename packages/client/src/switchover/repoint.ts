@@ -2,6 +2,7 @@ import { hasInherited } from '../replication/lineage.js'
 import { parseInfo } from '../server/info.js'
 import { isSuccessor, type ReplicationInfo, replicationIn } from '../server/replication.js'
 import type { AdminConnection } from './admin.js'
+import { killIdleCommands } from './disconnect.js'
 import { commandRefused, isUnavailable } from './errors.js'
 import type { ReplicaReport } from './inspect.js'
 
@@ -23,11 +24,16 @@ export const survey = async (node: AdminConnection, { announced, info: next }: P
   return !isUnavailable(probe) && (hasInherited(next, info) || info.history === next.history) ? 'ready' : 'other'
 }
 
-/** Makes a node follow the promoted one, unless another program has done so. `force` accepts a full resync. */
-export const repoint = async (node: AdminConnection, promoted: Promoted, force: boolean): Promise<void> => {
-  const state = await survey(node, promoted)
+/** Makes a node follow the promoted one, unless another program has done so. Only `if-ready` avoids a full resync. */
+export const repoint = async (
+  node: AdminConnection,
+  to: Promoted,
+  mode: 'if-ready' | 'force' | 'demote',
+): Promise<void> => {
+  const state = await survey(node, to)
   if (state === 'successor') throw new Error('a later failover has promoted it')
-  if (state === 'follows' || (state === 'other' && !force)) return
-  const [reply] = await node.insist([['REPLICAOF', promoted.announced.host, String(promoted.announced.port)]])
+  if (state === 'follows' || (state === 'other' && mode === 'if-ready')) return
+  const kills = mode === 'demote' ? killIdleCommands(await node.insist([['CLIENT', 'LIST']])) : []
+  const reply = (await node.insist([...kills, ['REPLICAOF', to.announced.host, String(to.announced.port)]])).at(-1)
   if (reply instanceof Error) throw commandRefused('REPLICAOF', reply)
 }

@@ -1,5 +1,6 @@
 import { type Address, formatAddress, sameAddress } from '../base/address.js'
 import { type Clock, queueMicrotask } from '../base/clock.js'
+import type { SwitchmasterError } from '../base/errors.js'
 import { reasonOf } from '../base/excerpt.js'
 import { sleep } from '../base/sleep.js'
 import { unlessAborted } from '../base/unless-aborted.js'
@@ -7,7 +8,6 @@ import { warnOnce } from '../base/warn.js'
 import { within } from '../base/within.js'
 import type { Access } from '../connection/access.js'
 import { hasInherited } from '../replication/lineage.js'
-import { hasFailoverHook } from '../sentinels/answer.js'
 import { type HistoryPoint, isSuccessor } from '../server/replication.js'
 import { AdminConnection, type NodeAt } from './admin.js'
 import { epochToAnnounce } from './announce.js'
@@ -41,11 +41,11 @@ const ABORT_GRACE_MS = 5000
 /** The leader notices a promotion within a second and then announces it. After this long it is taken for dead. */
 const ANNOUNCEMENT_MS = 2000
 
-/** Clients wait for the repointing, so that waits only this long for an announcement by the hook or by this process. */
+/** An announcement by the hook or by this process takes less than this. */
 const EARLY_ANNOUNCEMENT_MS = 250
 
-/** Covers the round trips that disconnect the paused clients. */
-const RELEASE_MS = 200
+/** Covers the steps from repointing to unpausing. */
+const RELEASE_MS = 300
 
 /** The confirmation gets at least this long, even past `timeoutMs`: the old master's clients are dismissed only after it. */
 const CONFIRMATION_MS = 6000
@@ -159,7 +159,9 @@ class Run {
       this.#watchDeadline()
       await this.#sentinels.begin(leader.sentinel)
     } catch (error) {
-      await pause?.end()
+      // CLIENT UNPAUSE would also end the pause with which the hook protects another failover.
+      if ((error as SwitchmasterError | undefined)?.code === 'FAILOVER_IN_PROGRESS') pause?.abandon()
+      else await pause?.end()
       this.#report({ type: 'undone', left: await this.#priorities.restore() })
       throw error
     }
@@ -337,7 +339,6 @@ class Run {
       .map(({ address }) => this.#nodeAt(address))
     let pausedMs: number | undefined
     const onUnpaused = (): void => {
-      if (pausedMs !== undefined) return
       pausedMs = pause.elapsedMs
       this.#report({ type: 'released', pausedMs })
     }
@@ -345,18 +346,17 @@ class Run {
     this.#onWait('a majority of the sentinels to confirm the new master')
     const early = sealed ? await this.#announce(promoted, leader, [old, ...replicas]) : 'rival'
     const confirmation = this.#awaitConfirmation(promoted, leader)
-    const patienceMs = early === 'announced' || hasFailoverHook(leader) ? EARLY_ANNOUNCEMENT_MS : 0
+    // A pause silences the master for the sentinels, so one as long as `down-after` would start a second failover.
+    const spareMs = Math.min(SWITCH_MS, leader.downAfterMs - pause.elapsedMs - RELEASE_MS)
+    const patienceMs = Math.max(EARLY_ANNOUNCEMENT_MS, spareMs)
     const soon = await (early === 'rival' ? confirmation : this.#atMost(patienceMs, confirmation))
     const mayRepoint = sealed && !(soon instanceof Error)
-    if (mayRepoint) for (const node of replicas) repoint(node, promoted, false).catch(() => {})
+    if (mayRepoint) for (const node of replicas) repoint(node, promoted, 'if-ready').catch(() => {})
     const failure = mayRepoint ? await this.#demote(promoted, old, pause) : undefined
     const isDemoted = mayRepoint && !failure
     const cleaned = confirmation.then((confirmed) => this.#cleanUp(promoted, confirmed === true ? replicas : []))
 
     if (isDemoted) {
-      // The pause must not expire on waiting scripts, which a replica would start, nor silence the node for `down-after`.
-      const holdMs = Math.min(pause.remainingMs, leader.downAfterMs - pause.elapsedMs) - RELEASE_MS
-      if (!(await this.#atMost(Math.max(0, holdMs), confirmation)) && !(await pause.refusesWrites())) await confirmation
       await drainClients(pause, this.#clock, this.#deadline - OVERDUE_MS, onUnpaused).then(
         ([refusal]) =>
           refusal && warnOnce('SWITCHMASTER_SWITCHOVER_DENIED', `In a switchover, ${refusal}. See docs/acl.md.`),
@@ -404,7 +404,7 @@ class Run {
     const deadline = this.#clock.now() + SWITCH_MS
     let cause: unknown = new Error('it may have accepted writes that the new master does not have')
     for (; pause.isSealed && this.#clock.now() < deadline; await sleep(this.#clock, SENTINEL_POLL_MS)) {
-      cause = await repoint(old, promoted, true).catch((error: unknown) => error)
+      cause = await repoint(old, promoted, 'demote').catch((error: unknown) => error)
       if (cause === undefined) return undefined
     }
     if (await pause.refusesWrites()) return undefined
@@ -418,7 +418,7 @@ class Run {
   /** Resolves with what is left. After this process's announcement, nobody else repoints a replica before `failover-timeout`. */
   async #cleanUp(promoted: Promoted, replicas: readonly AdminConnection[]): Promise<string[]> {
     const strays = (this.#hasAnnounced ? replicas : []).map((node) =>
-      repoint(node, promoted, true).catch(
+      repoint(node, promoted, 'force').catch(
         (error) => `${formatAddress(node.address)} was not repointed (${reasonOf(error)})`,
       ),
     )

@@ -14,8 +14,6 @@ SCRIPTS=${0%/*}
 
 # By this time after the announcement, the leader's hook has normally released the clients, and its pause has not expired.
 FOLLOW_UP_SECONDS=0.7
-# The ACL that Redis documents for Sentinel's user grants the command by this name only.
-REPLICAOF_COMMAND=SLAVEOF
 
 # The failover that this run is about.
 MASTER_NAME='' old_master='' new_master=''
@@ -28,6 +26,8 @@ set_up() {
   . "$SCRIPTS/core.sh"
   . "$SCRIPTS/host.sh"
   . "$SCRIPTS/core-failover.sh"
+  # The ACL that Redis documents for Sentinel's user grants the command by this name only.
+  REPLICAOF_COMMAND=SLAVEOF
   find_conf || { report_missing_conf; exit 2; }
   if conf_value logfile && [ -w "$REPLY" ]; then exec >>"$REPLY" 2>&1; fi
   [ -n "$CLI" ] || { log 'ERROR: neither redis-cli nor valkey-cli is on the PATH. Set SWITCHMASTER_CLI'; exit 2; }

@@ -115,19 +115,6 @@ describe.for<readonly [string, Program]>([
     expect(await old.ask('INFO', 'clients')).toContain('blocked_clients:1')
   })
 
-  it('stays paused for a client that has not heard of the new master, because a replica would run its script', async () => {
-    const { old, open, demote } = await start()
-    const own = await open(OWN)
-    await demote()
-    const run = drain(old)
-    await expect
-      .poll(() => old.ask('INFO', 'commandstats'), SOON)
-      .toMatch(/client\|list:calls=(?!1,)|client:calls=(?![1-3],)/)
-    own.socket.end('EVAL "return 1" 0\r\n')
-    await Promise.all([run, own.closed])
-    expect(own.text).toBe('')
-  })
-
   it('lets no paused write run on a writable replica', async () => {
     const { old, open, demote, unpaused } = await start('replica-read-only no')
     const [own, both] = [await open(OWN), await open(OWN, 'HELLO 3', 'SUBSCRIBE a')]
@@ -159,7 +146,7 @@ describe.for<readonly [string, Program]>([
   it('closes a crowd of paused writers without a reply', async () => {
     const { old, open, demote } = await start()
     const crowd = []
-    while (crowd.length < rounds(600, 10_000))
+    while (crowd.length < rounds(2100, 10_000))
       crowd.push(...(await Promise.all(Array.from({ length: 100 }, () => open()))))
     await demote(...crowd.map((client): [typeof client, string] => [client, 'INCR n']))
     expect(await drain(old)).toBe('')

@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 
 const HANDOVER_CHANNEL = '__switchmaster__:handover'
 const NO_CLIENT = / flags=\w*[MS]| name=sentinel-| argv-mem=10 .* cmd=client/
-const STAY_MS = { writer: 0, subscriber: 300, own: 5000, reading: 15_000 } as const
+const STAY_MS = { idle: 0, paused: 0, subscriber: 300, own: 5000, reading: 15_000 } as const
 
 type Kind = keyof typeof STAY_MS
 
@@ -11,9 +11,20 @@ const idOf = (line: string): number => Number.parseInt(line.slice('id='.length),
 
 const kindOf = (line: string, hasHandovers: boolean): Kind => {
   const isOwn = / name=switchmaster-client | lib-name=\S*[(;]switchmaster\)/.test(line)
-  if (!/ flags=\w*P.* cmd=([ps]?(un)?subscribe|ping) /.test(line)) return isOwn ? 'own' : 'writer'
+  const isPaused = / flags=\w*b.* cmd=(?!b[lrz]|xread|wait)| idle=[01] .* cmd=(?:NULL|auth|info|role) /.test(line)
+  if (!/ flags=\w*P.* cmd=([ps]?(un)?subscribe|ping) /.test(line)) return isOwn ? 'own' : isPaused ? 'paused' : 'idle'
   return isOwn || (hasHandovers && !/ sub=0 | sub=1 psub=0 (ssub=0 )?multi=/.test(line)) ? 'reading' : 'subscriber'
 }
+
+const linesOf = (list: unknown): readonly string[] => String(list).match(/^id=.*/gm) ?? []
+
+const killCommand = (line: string): string => `CLIENT KILL ID ${idOf(line)}`
+
+/** Takes a master's CLIENT LIST, and returns the commands that go with its demotion. */
+export const killIdleCommands = (list: unknown): string[] =>
+  linesOf(list)
+    .filter((line) => !NO_CLIENT.test(line) && kindOf(line, false) === 'idle')
+    .map(killCommand)
 
 /** `ask` sends a command to the old master, and resolves with `undefined` if that fails. */
 export const drainClients = async (ask: (command: string) => Promise<unknown>): Promise<void> => {
@@ -21,26 +32,20 @@ export const drainClients = async (ask: (command: string) => Promise<unknown>): 
   let cutoff = Infinity
   let hasHandovers = false
   const list = async (): Promise<void> => {
-    const lines: readonly string[] = String(await ask('CLIENT LIST')).match(/^id=.*/gm) ?? []
+    const lines = linesOf(await ask('CLIENT LIST'))
     const link = lines.find((line) => / flags=\w*M/.test(line))
     cutoff = Math.min(cutoff, link ? idOf(link) : Math.max(...lines.map(idOf)) + 1)
     clients = lines.filter((line) => idOf(line) < cutoff && !NO_CLIENT.test(line))
   }
   const all = (kind: Kind): string[] => clients.filter((line) => kindOf(line, hasHandovers) === kind)
-  const kill = (lines: string[]): Promise<unknown> =>
-    Promise.all(lines.map((line) => ask(`CLIENT KILL ID ${idOf(line)}`)))
+  const kill = (lines: string[]): Promise<unknown> => Promise.all(lines.map((line) => ask(killCommand(line))))
   const isReplica = async (): Promise<boolean> => String(await ask('INFO replication')).includes('role:slave')
 
-  if (!(await isReplica())) return
   const began = performance.now()
-  await list()
-  if (all('writer').length > 0) {
-    await ask('CLIENT PAUSE 1000 WRITE')
-    await sleep(Math.max(0, began + 100 - performance.now())).then(list)
-    await kill(all('writer'))
-  }
-  while (all('own').length > 0 && performance.now() < began + 1000) await sleep(20).then(list)
+  do await sleep(60).then(list)
+  while (all('paused').length + all('own').length > 0 && performance.now() < began + 120)
   if (!(await isReplica())) return
+  await kill([...all('idle'), ...all('paused')])
   await ask('CLIENT UNPAUSE')
 
   const unpausedAt = performance.now()

@@ -8,7 +8,7 @@ import type { LocalCluster } from '../local/cluster.js'
 import { connectingFrom } from '../local/network/source-address.js'
 import { majorityOf } from '../master.js'
 import { fields, parseInfo } from '../observe.js'
-import { drainClients } from './drain.js'
+import { drainClients, killIdleCommands } from './drain.js'
 
 const MAX_PAUSE_MS = 2500
 const FOLLOW_UP_MS = 700
@@ -102,13 +102,16 @@ class HookRun {
 
   async #completeMove(view: View, alsoSave = ''): Promise<boolean> {
     const { oldMaster, newMaster } = this.#context
+    const listing = this.#ask(oldMaster, 'CLIENT LIST')
     const states = await this.#verifyPromotion(view)
     const standings = states && (await this.#announcePromotion(view))
     if (!states || !standings) return false
-    const forNodes = (wanted: string, command: string): Promise<unknown> =>
-      Promise.all([...states].map(([node, state]) => wanted.includes(state) && this.#ask(node, command)))
+    const forNodes = (wanted: string, ...commands: string[]): Promise<unknown> =>
+      Promise.all([...states].map(([node, state]) => wanted.includes(state) && this.#ask(node, ...commands)))
     const due = `paused linked unlinked ${standings.includes('leads') ? '' : 'ahead'}`
-    await forNodes(due, `SLAVEOF ${newMaster.host} ${newMaster.port}`)
+    const kills = states.get(oldMaster) === 'paused' ? killIdleCommands(await listing) : []
+    const repoint = `SLAVEOF ${newMaster.host} ${newMaster.port}`
+    await Promise.all([forNodes('paused', ...kills, repoint), forNodes(due.replace('paused', ''), repoint)])
     const oldState = states.get(oldMaster) ?? 'silent'
     const isDemoted = `${due} follows`.includes(oldState)
     if (!isDemoted) await sleep(300)

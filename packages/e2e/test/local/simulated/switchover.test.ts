@@ -54,10 +54,16 @@ it.each([1, 2])('two switchovers in direct succession announce their promotions,
   expect(Math.max(result.gapMs, result.pausedMs)).toBeLessThan(500)
 })
 
-it("a user who may not announce waits for Sentinel, and this client's writes do not", () => {
+it('a user who may not announce waits for Sentinel', () => {
   const result = scenario(`${MAY_NOT_ANNOUNCE} await move(); await move()`)
   expect(result).toMatchObject({ ...CLEAN, failovers: 2, byLeader: 2 })
-  expect(result.gapMs).toBeLessThan(500)
+  expect(result.gapMs).toBeLessThan(1600)
+})
+
+it('that wait ends before the pause would start a second failover', () => {
+  const result = scenario(`${MAY_NOT_ANNOUNCE} await move()`, { downAfterMs: 1000 })
+  expect(result).toMatchObject({ ...CLEAN, byLeader: 1 })
+  expect(result.pausedMs).toBeLessThan(1000)
 })
 
 it('a replica that the user may not repoint is left to the leader', () => {

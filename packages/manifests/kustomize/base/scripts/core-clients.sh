@@ -6,51 +6,38 @@
 # it demotes itself, and a client that treats READONLY like any other error would stay for ever.
 disconnect_clients() { kill_clients TYPE normal "$@" && kill_clients TYPE pubsub "$@"; }
 
-# drain_clients ASK...: does the same for the former clients of a demoted master, and ends its pause.
+# drain_clients ASK...: does the same for the former clients of a demoted master, and ends its pause. Fails unless it is a replica.
 drain_clients() {
-  local began clients cutoff='' handovers=0 writable='' due='' channel=__switchmaster__:handover
+  local began clients cutoff='' handovers=0 due='idle|paused' channel=__switchmaster__:handover
   read_clock && began=$REPLY
-  is_replica "$@" || { log 'not releasing the clients: the old master does not reply as a replica' && return; }
-  case $REPLY in *_read_only:0*) writable=yes ;; esac
-  release_writers "$@" || { is_replica "$@" && disconnect_clients "$@"; }
+  while sleep 0.06 && list_clients "$@" && { has_clients paused || has_clients own; } && is_before $((began + 120)); do :; done
   # Another failover may promote the node at any time.
-  is_replica "$@" && unpause "$@"
+  is_replica "$@" || return 1
+  case $REPLY in *_read_only:0*) due="$due|own" ;; esac
+  { [ -n "$cutoff" ] && kill_kinds "$due" "$@"; } || disconnect_clients "$@"
+  unpause "$@"
   read_clock && began=$REPLY
   while [ "$due" != '[a-z]' ]; do
     handovers=$(ask_twice "$@" PUBSUB NUMSUB "$channel" | grep . | tail -n 1)
+    # A server that has stopped has no clients left.
+    [ -n "$handovers" ] || is_replica "$@" || return 0
     expect_ok 'count the subscribers in a handover' echo "$handovers" || handovers=''
     [ -n "$clients" ] || [ "${handovers:-0}" != 0 ] || break
-    due=writer
-    is_before $((began + 300)) || due="$due|subscriber"
+    is_before $((began + 300)) || due='idle|paused|subscriber'
     is_before $((began + 5000)) || due="$due|own"
     is_before $((began + 15000)) || due='[a-z]'
-    list_clients "$@" || return 1
-    is_replica "$@" || break
-    kill_kinds "$due" "$@" || return 1
+    list_clients "$@" && is_replica "$@" && kill_kinds "$due" "$@" || return 0
     [ "$handovers" = 0 ] || has_clients own ||
       expect_ok 'tell the subscribers that the publishers are gone' ask_twice "$@" PUBLISH "$channel" ''
     sleep 0.1
   done
-  [ -z "$due" ] || log 'released the clients of the old master'
-}
-
-# release_writers ASK...: afterwards, the end of the pause fails no write.
-release_writers() {
-  list_clients "$@" || return 1
-  if has_clients writer; then
-    # A replica executes PUBLISH, and a publisher that lost the reply would send its message again.
-    expect_ok "pause the old master's publishers" pause_writes 1000 ask_twice "$@"
-    while is_before $((began + 100)); do sleep 0.01; done
-    list_clients "$@" || return 1
-    has_clients own || [ "$(echo "$clients" | grep -c writer)" -le 500 ] || kill_clients TYPE normal "$@"
-    kill_kinds writer "$@" || return 1
-  fi
-  while has_clients own && is_before $((began + 1000)); do sleep 0.02 && list_clients "$@"; done
+  log 'released the clients of the old master'
 }
 
 # list_clients ASK...: sets clients to a line of "KIND ID" for each connection up to the ID in cutoff, which it sets too.
 list_clients() {
-  REPLY=$(ASK_TIMEOUT=5 ask_twice "$@" CLIENT LIST | awk -v cutoff="$cutoff" -v handovers="$handovers" -v writable="$writable" '
+  clients=''
+  REPLY=$(ASK_TIMEOUT=5 ask_twice "$@" CLIENT LIST | awk -v cutoff="${cutoff:-}" -v handovers="${handovers-0}" '
     !/^id=/ { error = error $0; next }
     { id = substr($1, 4); own = / name=switchmaster-client | lib-name=[^ ]*[(;]switchmaster\)/; if (id + 0 > last + 0) last = id }
     / flags=[a-zA-Z]*M/ && (cutoff == "" || id + 0 < cutoff + 0) { cutoff = id }
@@ -59,26 +46,32 @@ list_clients() {
       kinds[id] = own || !/ omem=0 / || (handovers != "0" && !/ sub=0 | sub=1 psub=0 (ssub=0 )?multi=/) ? "reading" : "subscriber"
       next
     }
-    { kinds[id] = own && !writable ? "own" : "writer" }
+    { is_paused = / flags=[a-zA-Z]*b| idle=[01] .* cmd=(NULL|auth|info|role) / && !/ cmd=(b[lrz]|xread|wait)/ }
+    { kinds[id] = own ? "own" : is_paused ? "paused" : "idle" }
     END {
       if (!last) { print error; exit 1 }
       printf "%s:", (cutoff = cutoff == "" ? last : cutoff)
       for (id in kinds) if (id + 0 <= cutoff + 0) print kinds[id], id
-    }') || { clients='' && log_once "WARNING: could not list the old master's clients: ${REPLY:-no reply}" && return 1; }
+    }') || { cutoff='' && [ -z "$REPLY" ] || log_once "WARNING: could not list the old master's clients: $REPLY" >&2; return 1; }
   cutoff=${REPLY%%:*} clients=${REPLY#*:}
 }
 
 has_clients() { case $clients in *"$1"*) ;; *) return 1 ;; esac; }
 
+# kill_commands PATTERN: prints the commands that close the connections of these kinds.
+kill_commands() {
+  echo "$clients" | awk "/$1/"' { ids[++n] = $2; if (/idle|paused/) writers++ }
+    END { if (writers > 2000) print "CLIENT KILL TYPE normal"; while (n) print "CLIENT KILL ID", ids[n--] }'
+}
+
 # kill_kinds PATTERN ASK...: only --pipe sends many commands in one round trip. QUIT ends it before its ECHO, which would need a
 # permission. It prints no replies, so one command is repeated to see whether it is allowed.
 kill_kinds() {
-  local ids
-  ids=$(echo "$clients" | awk "/$1/"' { print $2 }') && shift
-  [ -n "$ids" ] || return 0
-  # shellcheck disable=SC2086 # one word for each
-  { printf 'CLIENT KILL ID %s\n' $ids && echo QUIT; } 2>/dev/null | ASK_TIMEOUT=5 "$@" --pipe >/dev/null
-  kill_clients ID "${ids%%"$NEWLINE"*}" "$@"
+  local commands
+  commands=$(kill_commands "$1") && shift
+  [ -n "$commands" ] || return 0
+  printf '%s\n' "$commands" QUIT 2>/dev/null | ASK_TIMEOUT=5 "$@" --pipe >/dev/null
+  kill_clients ID "${commands##* }" "$@"
 }
 
 # kill_clients FILTER VALUE ASK...
@@ -97,6 +90,6 @@ ask_twice() { "$@" || "$@"; }
 # is_replica ASK...: sets REPLY to the server's INFO replication.
 is_replica() {
   REPLY=$(ask_twice "$@" INFO replication)
-  case $REPLY in *role:slave*) return 0 ;; *role:* | '') ;; *) log_once "WARNING: could not read a node's role: $REPLY" ;; esac
+  case $REPLY in *role:slave*) return 0 ;; *role:* | '') ;; *) log_once "WARNING: could not read a node's role: $REPLY" >&2 ;; esac
   return 1
 }

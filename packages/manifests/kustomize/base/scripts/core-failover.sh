@@ -8,8 +8,8 @@
 
 . "$SCRIPTS/core-clients.sh"
 
-# The hook can shorten these.
-pause_ms=2500 survey_seconds=1
+# The hook changes these.
+pause_ms=2500 survey_seconds=1 REPLICAOF_COMMAND=REPLICAOF
 
 # pause_writes MILLISECONDS ASK...: prints the reply. A pause expires by itself, and never shortens an earlier one.
 pause_writes() {
@@ -25,40 +25,47 @@ ask_member() { if [ "$1" = "$old_master" ]; then shift && ask_old_master "$@"; e
 # demoted. Starting redis-cli takes longer than any step, so each step connects at once, and waits for a permit from the previous one.
 # shellcheck disable=SC2086 # one permit for each word
 complete_move() {
-  { { verify_promotion >&4 && permit self $view_peers; } | announce_promotion 3<&0; } 4>&1 | finish_move 3<&0
+  if [ "$view_master" = "$new_master" ]; then
+    verify_promotion && announce_promotion | finish_move 3<&0
+  else
+    # Before the announcement, the verification passes only if all nodes can be repointed.
+    move_nodes=$(printf '%s,linked ' $view_nodes)
+    { verify_promotion && permit self $view_peers; } | announce_promotion 3<&0 | finish_move 3<&0
+  fi
 }
 
 # permit WORD...: a permit is one byte, so that several readers can share a pipe.
 permit() { for _; do echo; done; }
 
-# finish_move: reads the nodes' states, the permits and the sentinels' agreement. ALSO_REPOINT and ALSO_SAVE name further states.
+# finish_move: reads the permits and the sentinels' agreement. ALSO_REPOINT and ALSO_SAVE name further states.
 finish_move() {
-  local agreement repointed result=0 states="paused linked unlinked ${ALSO_REPOINT:-}"
-  read -r move_nodes || return 1
-  repointed=$(for_nodes "$states" repoint)
+  local agreement result=0 states="paused linked unlinked ${ALSO_REPOINT:-}"
+  for_nodes "$states" repoint
   while read -r agreement && [ -z "$agreement" ]; do :; done
   # shellcheck disable=SC2086 # one permit for each word
   case $agreement in
     # A leader that is still at work limits the number of simultaneous full resyncs.
     agreed,leads) ;;
-    agreed) permit $move_nodes 2>/dev/null | for_nodes ahead repoint 3<&0 >/dev/null && states="$states ahead" ;;
-    *) log "not repointing: the sentinels have not agreed on $new_master in time" && return 1 ;;
+    agreed) permit $move_nodes 2>/dev/null | for_nodes ahead repoint 3<&0 && states="$states ahead" ;;
+    *) log "not repointing: the sentinels have not agreed on $new_master yet" && return 1 ;;
   esac
-  case "$repointed $move_nodes" in
-    *" $old_master,follows"*) drain_clients ask_old_master ;;
-    *" $old_master,paused"* | *" $old_master,diverged"* | *" $old_master,unpaused"*) release_undemoted || result=2 ;;
-    # Saving blocks a replica, and clients are waiting for its resync.
-    *) result=2 && sleep 0.3 ;;
-  esac
+  # Saving blocks a replica, and clients are waiting for its resync.
+  release_old_master || { result=2 && sleep 0.3; }
   for_nodes "$states ${ALSO_SAVE:-}" save_role
   return "$result"
 }
 
-# release_undemoted: first gives the clients that follow the sentinels the time to leave, and a switchover the time to demote it.
-release_undemoted() {
-  sleep 0.3
-  ! is_replica ask_old_master || { drain_clients ask_old_master; return 0; }
-  log "WARNING: $old_master may have data that $new_master lacks, which Sentinel will discard"
+# release_old_master: fails if it is not demoted. Its clients must leave all the same, unless it has been promoted again.
+release_old_master() {
+  case " $move_nodes" in *" $old_master,master"* | *" $old_master,silent"*) return 1 ;; *" $old_master,"*) ;; *) return 1 ;; esac
+  # The delay gives the clients that follow the sentinels the time to leave, and a switchover the time to demote it.
+  if drain_clients ask_old_master || { sleep 0.2 && drain_clients ask_old_master; }; then return; fi
+  REPLY=$(ask_old_master "$REPLICAOF_COMMAND" no-host no-port)
+  case $REPLY in
+    '') return 1 ;;
+    *NOPERM* | *'unknown command'*) log "WARNING: could not repoint $old_master: $REPLY" ;;
+    *) log "WARNING: $old_master may have data that $new_master lacks, which Sentinel will discard" ;;
+  esac
   disconnect_clients ask_old_master && log "disconnected the clients of $old_master"
   return 1
 }
@@ -69,16 +76,26 @@ for_nodes() (
   wait
 )
 
-# repoint ADDRESS: prints the node's new state. Without a permit on descriptor 3, the command has no port and fails.
+# repoint ADDRESS: without a permit on descriptor 3, the command has no port and fails.
 repoint() {
   local reply
-  reply=$({ read -r _ <&3 && printf %s "${new_master##*:}"; } |
-    ASK_TIMEOUT=2 ask_member "$1" -x "${REPLICAOF_COMMAND:-REPLICAOF}" "${new_master%:*}")
+  case $1 in "$new_master") return ;; "$old_master") demote && return ;; esac
+  reply=$({ read -r _ <&3 && printf %s "${new_master##*:}"; } | ASK_TIMEOUT=2 ask_node "$1" -x "$REPLICAOF_COMMAND" "${new_master%:*}")
   case $reply in
-    OK*) printf ' %s,follows' "$1" && log "repointed $1 to $new_master" >&2 ;;
+    OK*) log "repointed $1 to $new_master" ;;
     *'not an integer'* | *Invalid*port*) ;;
-    *) log "WARNING: could not repoint $1: ${reply:-no reply}" >&2 ;;
+    *) log "WARNING: could not repoint $1: ${reply:-no reply}" ;;
   esac
+}
+
+# demote: as in Sentinel's own demotion, the same request closes the connections that would get an error from a replica.
+demote() {
+  {
+    list_clients ask_old_master
+    kills=$(kill_commands idle)
+    ! read -r _ <&3 || echo "$kills$NEWLINE$REPLICAOF_COMMAND ${new_master%:*} ${new_master##*:}"
+    echo QUIT
+  } | ASK_TIMEOUT=5 ask_old_master --pipe >/dev/null || :
 }
 
 save_role() { ASK_TIMEOUT=5 expect_ok "save the role of $1" ask_twice ask_member "$1" CONFIG REWRITE; }
@@ -126,8 +143,7 @@ EOF
 # knows of no rival. For a master that is announced already, most of those that reply are enough, as Sentinel itself needs no more.
 announce_promotion() {
   local peer agreement epoch="$view_epoch" needed=''
-  # The survey of an announced master has no time limit, so a connection could time out while it waits.
-  if [ "$view_master" = "$new_master" ]; then read -r _ || return; else epoch=$view_own_epoch needed=$view_majority; fi
+  [ "$view_master" = "$new_master" ] || epoch=$view_own_epoch needed=$view_majority
   read_clock
   agreement=$({
     send_hello "$view_sentinel" "$epoch" &
@@ -176,7 +192,7 @@ find_sender() {
 
 # --- The data nodes ---
 
-# verify_promotion: prints the line of compare_with_promoted, or logs why the promotion may not be announced and fails.
+# verify_promotion: sets move_nodes to the line of compare_with_promoted, or logs why the promotion may not be announced and fails.
 verify_promotion() {
   local facts obstacle=''
   case $view_master in "$old_master" | "$new_master") ;; *) log "not repointing: the master is now $view_master" >&2 && return 1 ;; esac
@@ -198,7 +214,6 @@ verify_promotion() {
   # An announced master that has died is replaced like any other, and the old one's clients must still leave.
   case $view_master/$facts in *'chosen master'*) ;; *'chosen slave'* | "$old_master"/*) obstacle="$new_master has not been promoted" ;; esac
   [ -z "$obstacle" ] || { log "waiting for Sentinel: $obstacle" >&2 && return 1; }
-  echo "$move_nodes"
 }
 
 # await_promotion: prints "chosen ROLE HISTORY-ID FORMER-HISTORY-ID END-OFFSET" for the chosen node, if it replies.

@@ -384,7 +384,7 @@ complete_switchover() {
   esac
   complete_move && return
   # The hook may have demoted it before the next failover began.
-  [ "$view_master" != "$old_master" ] && is_replica ask_old_master && drain_clients ask_old_master
+  [ "$view_master" != "$old_master" ] && drain_clients ask_old_master
 }
 
 # --- Refusing writes ---

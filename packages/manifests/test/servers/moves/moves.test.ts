@@ -1,5 +1,6 @@
 import { readFile } from 'node:fs/promises'
 import { createRequire } from 'node:module'
+import { connect } from 'node:net'
 import { join } from 'node:path'
 import { afterAll, describe, expect, onTestFailed, onTestFinished, test } from 'vitest'
 import { resolveLocalOptions } from '../../../../e2e/src/clusters/local/options.js'
@@ -79,6 +80,18 @@ const startTraffic = ({ env, clientFolder }: Setup) => {
   })
 }
 
+/** Resolves with all that the server has sent when it closes the connection. A demotion alone would send UNBLOCKED. */
+const blockOn = ({ host, port }: LocalNode) =>
+  new Promise((resolve) => {
+    let text = ''
+    const socket = connect(port, host).on('error', () => {})
+    onTestFinished(() => void socket.destroy())
+    socket.on('data', (chunk) => {
+      text += chunk
+    })
+    socket.on('close', () => resolve(text)).write('BLPOP nothing 0\r\n')
+  })
+
 const killScripts = (node: ServerProcess) => {
   for (const pid of freezeScripts(node)) node.session.signal(pid, 'SIGKILL')
 }
@@ -134,6 +147,7 @@ const play = async (mover: Mover, row: Row) => {
   const promises = (guarantee: Guarantee) => !row.waives?.includes(guarantee)
   const eventsOn = (...channels: string[]) => cluster.events.all.filter(published(...channels))
   const traffic = startTraffic(setup)
+  const blocked = blockOn(cluster.master)
   await Promise.all(traffic.map(({ writers }) => writers.acknowledge(10)))
   await row.before?.(cluster)
   const old = cluster.master
@@ -166,14 +180,13 @@ const play = async (mover: Mover, row: Row) => {
       .poll(() => savedMasterOf(node), { timeout: row.isSavedByRerun ? 45_000 : 5000, message: `file of ${node.name}` })
       .toBe(node === master ? undefined : `${master.host} ${master.port}`)
   if (promises('order')) {
+    expect.soft(await blocked, 'reply to a blocked client').toBe('')
     const byOthers = {
       promote: mover.program === 'hook',
-      announce: eventsOn('+promoted-slave').length > 0 || (mover.mayRepointFirst && mover.hasHook),
+      announce: eventsOn('+promoted-slave').length > 0,
     }
     const byPrograms = (steps: readonly Step[]) => steps.filter((step) => !byOthers[step])
     expect.soft(byPrograms(trace.reached()), 'order').toEqual(byPrograms(STEPS))
-  }
-  if (promises('order') && !mover.mayRepointFirst) {
     const demotedAt = await loggedAt(old, 'Connecting to (MASTER|PRIMARY)')
     const namedAt = await Promise.all(cluster.sentinels.map((one) => loggedAt(one, '.(promoted-slave|switch-master)')))
     expect

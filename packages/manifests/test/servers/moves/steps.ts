@@ -34,8 +34,13 @@ if [ "$5" = -x ]; then
   { read -r last; [ -z "$last" ] || note "$*"; printf %s "$last"; } | '${cli}' "$@"
   exit
 fi
+# One request is one step, so the connections that the demotion closes count as repointing.
+if [ "$5" = --pipe ]; then
+  { request=$(cat); note "$request"; printf '%s\\n' "$request"; } | '${cli}' "$@"
+  exit
+fi
 # With only an address, the commands come from the input.
-[ $# = 4 ] || [ "$5" = --pipe ] || { note "$*"; exec '${cli}' "$@"; }
+[ $# = 4 ] || { note "$*"; exec '${cli}' "$@"; }
 while read -r line; do note "$line"; printf '%s\\n' "$line"; done | '${cli}' "$@"
 `
 
@@ -48,6 +53,7 @@ Socket.prototype.write = function (data, ...rest) {
     const words = request.replace(/\r\n\$\d+\r\n/g, ' ').trim().toUpperCase()
     // The client tests its permissions with this invalid argument.
     if (words.includes(' PROBE')) continue
+    if (words.startsWith('CLIENT KILL') && String(data).includes('REPLICAOF')) continue
     for (const [step, commands] of ${JSON.stringify(Object.entries(COMMANDS))}) {
       if (!commands.some((command) => words.startsWith(command.toUpperCase()))) continue
       appendFileSync('${folder}/log', step + '\n')

@@ -9,16 +9,14 @@ import { STEPS, type Step } from './steps.js'
 export interface Mover {
   readonly program: 'hook' | 'clean stop' | 'client'
   readonly hasHook: boolean
-  /** It waits only briefly for the announcement before it repoints the nodes. */
-  readonly mayRepointFirst?: boolean
 }
 
 export const MOVERS: readonly Mover[] = [
   { program: 'hook', hasHook: true },
   { program: 'clean stop', hasHook: true },
   { program: 'clean stop', hasHook: false },
-  { program: 'client', hasHook: true, mayRepointFirst: true },
-  { program: 'client', hasHook: false, mayRepointFirst: true },
+  { program: 'client', hasHook: true },
+  { program: 'client', hasHook: false },
 ]
 
 /** Every row also ends with one unpaused master, which all nodes follow and all sentinels name. */

@@ -50,7 +50,7 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
     const script = `old_master=old new_master=new view_master=new view_nodes='old new'
       await_promotion() { echo chosen master next h 100; }
       ask_old_master() { case $1 in CLIENT) printf 'pause ' >&3; echo OK ;; *) printf 'role:master\\nmaster_replid:${history}\\nmaster_repl_offset:9\\n' ;; esac; }
-      verify_promotion 3>&1`
+      verify_promotion 3>&1 && echo $move_nodes`
     expect(run(script)).toBe(expected)
   })
 
