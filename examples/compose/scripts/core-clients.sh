@@ -16,6 +16,7 @@ drain_clients() {
   case $REPLY in *_read_only:0*) due="$due|own" ;; esac
   { [ -n "$cutoff" ] && kill_kinds "$due" "$@"; } || disconnect_clients "$@"
   unpause "$@"
+  [ -z "$clients" ] || log 'released the clients of the old master'
   read_clock && began=$REPLY
   while [ "$due" != '[a-z]' ]; do
     handovers=$(ask_twice "$@" PUBSUB NUMSUB "$channel" | grep . | tail -n 1)
@@ -31,7 +32,6 @@ drain_clients() {
       expect_ok 'tell the subscribers that the publishers are gone' ask_twice "$@" PUBLISH "$channel" ''
     sleep 0.1
   done
-  log 'released the clients of the old master'
 }
 
 # list_clients ASK...: sets clients to a line of "KIND ID" for each connection up to the ID in cutoff, which it sets too.

@@ -84,7 +84,7 @@ export const drainClients = async (
   const list = async (): Promise<boolean> => {
     const lines = linesOf(await ask(['CLIENT', 'LIST']))
     // The link to the new master has got its ID at the demotion, so later connections have chosen a replica.
-    const last = lines.find((line) => / flags=\w*M/.test(line)) ?? lines.at(-1)
+    const last = lines.find((line) => / flags=\w*M/.test(line)) ?? lines.sort((a, b) => idOf(b) - idOf(a))[0]
     if (last) cutoff = Math.min(cutoff, idOf(last))
     clients = lines.filter((line) => idOf(line) <= cutoff && !NO_CLIENT.test(line))
     return last !== undefined

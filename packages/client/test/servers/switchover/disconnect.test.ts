@@ -115,6 +115,16 @@ describe.for<readonly [string, Program]>([
     expect(await old.ask('INFO', 'clients')).toContain('blocked_clients:1')
   })
 
+  it('closes all connections of a node that has no link to the new master yet', async () => {
+    const { old, next, open, demote } = await start()
+    const writers = await Promise.all(Array.from({ length: 30 }, () => open()))
+    await demote()
+    await old.ask('CONFIG', 'SET', 'masterauth', 'wrong')
+    await next.ask('CLIENT', 'KILL', 'TYPE', 'replica')
+    expect(await drain(old)).toBe('')
+    await Promise.all(writers.map(({ closed }) => closed))
+  })
+
   it('lets no paused write run on a writable replica', async () => {
     const { old, open, demote, unpaused } = await start('replica-read-only no')
     const [own, both] = [await open(OWN), await open(OWN, 'HELLO 3', 'SUBSCRIBE a')]

@@ -27,7 +27,7 @@ const caughtUp = (
 
 /** Stands for the steps from the verification on, which the hook shares. */
 const MOVE = `sentinel_names() { :; }; read_view() { view_master=$switch_new view_script=; }
-  complete_move() { [ "$(ask_old_master MOVE "$new_master")" = OK ]; }; is_replica() { false; }`
+  complete_move() { [ "$(ask_old_master MOVE "$new_master")" = OK ]; }; drain_clients() { false; }`
 
 /** A switchover whose servers do this, in parts of the shell; returns how it ended, and what it told the old master. */
 const handedOver = (command: (typeof SHELLS)[number], servers: string): readonly string[] =>
