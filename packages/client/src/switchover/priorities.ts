@@ -1,4 +1,4 @@
-import { formatAddress } from '../base/address.js'
+import { type Address, formatAddress, sameAddress } from '../base/address.js'
 import type { AdminConnection, NodeAt } from './admin.js'
 import { commandRefused } from './errors.js'
 import type { ReplicaReport } from './inspect.js'
@@ -37,11 +37,9 @@ export const raiseOthers = (target: ReplicaReport, replicas: readonly ReplicaRep
 /** Whether a sentinel has heard of all the changes, from the priorities in its own SENTINEL REPLICAS. */
 export const isSteered = (
   changes: readonly PriorityChange[],
-  seen: ReadonlyArray<{ readonly host: string; readonly port: number; readonly priority: number }>,
+  seen: ReadonlyArray<Address & { readonly priority: number }>,
 ): boolean =>
-  changes.every(({ replica: { address }, to }) =>
-    seen.some(({ host, port, priority }) => host === address.host && port === address.port && priority === to),
-  )
+  changes.every(({ replica, to }) => seen.some((one) => sameAddress(one, replica.address) && one.priority === to))
 
 const setPriority = (value: number): readonly string[] => ['CONFIG', 'SET', 'replica-priority', String(value)]
 

@@ -357,6 +357,8 @@ class Run {
     const cleaned = confirmation.then((confirmed) => this.#cleanUp(promoted, confirmed === true ? replicas : []))
 
     if (isDemoted) {
+      // A writable replica would acknowledge the writes of clients that the sentinels still send there.
+      if (!soon && !(await pause.refusesWrites())) await confirmation
       await drainClients(pause, this.#clock, this.#deadline - OVERDUE_MS, onUnpaused).then(
         ([refusal]) =>
           refusal && warnOnce('SWITCHMASTER_SWITCHOVER_DENIED', `In a switchover, ${refusal}. See docs/acl.md.`),

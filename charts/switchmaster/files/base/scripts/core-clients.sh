@@ -1,43 +1,43 @@
 # shellcheck shell=sh
-# Disconnects the clients of a replaced master, and ends its pause. core-failover.sh loads this file, and explains ASK...
+# Disconnects the clients of a replaced master, and ends its pause. core-failover.sh loads this file.
 # The client's switchover/disconnect.ts has the same logic, and explains the kinds of connection and the time limits.
 
-# disconnect_clients ASK...: makes the clients of a replaced master look for the new one. Sentinel does this only for a server that
+# disconnect_clients: makes the clients of a replaced master look for the new one. Sentinel does this only for a server that
 # it demotes itself, and a client that treats READONLY like any other error would stay for ever.
-disconnect_clients() { kill_clients TYPE normal "$@" && kill_clients TYPE pubsub "$@"; }
+disconnect_clients() { kill_clients TYPE normal && kill_clients TYPE pubsub; }
 
-# drain_clients ASK...: does the same for the former clients of a demoted master, and ends its pause. Fails unless it is a replica.
+# drain_clients: does the same for the former clients of a demoted master, and ends its pause. Fails unless it is a replica.
 drain_clients() {
   local began clients cutoff='' handovers=0 due='idle|paused' channel=__switchmaster__:handover
   read_clock && began=$REPLY
-  while sleep 0.06 && list_clients "$@" && { has_clients paused || has_clients own; } && is_before $((began + 120)); do :; done
+  while sleep 0.06 && list_clients && { has_clients paused || has_clients own; } && is_before $((began + 120)); do :; done
   # Another failover may promote the node at any time.
-  is_replica "$@" || return 1
+  is_demoted || return 1
   case $REPLY in *_read_only:0*) due="$due|own" ;; esac
-  { [ -n "$cutoff" ] && kill_kinds "$due" "$@"; } || disconnect_clients "$@"
-  unpause "$@"
+  { [ -n "$cutoff" ] && kill_kinds "$due"; } || disconnect_clients
+  unpause
   [ -z "$clients" ] || log 'released the clients of the old master'
   read_clock && began=$REPLY
   while [ "$due" != '[a-z]' ]; do
-    handovers=$(ask_twice "$@" PUBSUB NUMSUB "$channel" | grep . | tail -n 1)
+    handovers=$(ask_twice ask_old_master PUBSUB NUMSUB "$channel" | grep . | tail -n 1)
     # A server that has stopped has no clients left.
-    [ -n "$handovers" ] || is_replica "$@" || return 0
+    [ -n "$handovers" ] || is_demoted || return 0
     expect_ok 'count the subscribers in a handover' echo "$handovers" || handovers=''
     [ -n "$clients" ] || [ "${handovers:-0}" != 0 ] || break
     is_before $((began + 300)) || due='idle|paused|subscriber'
     is_before $((began + 5000)) || due="$due|own"
     is_before $((began + 15000)) || due='[a-z]'
-    list_clients "$@" && is_replica "$@" && kill_kinds "$due" "$@" || return 0
+    { list_clients && is_demoted && kill_kinds "$due"; } || return 0
     [ "$handovers" = 0 ] || has_clients own ||
-      expect_ok 'tell the subscribers that the publishers are gone' ask_twice "$@" PUBLISH "$channel" ''
+      expect_ok 'tell the subscribers that the publishers are gone' ask_twice ask_old_master PUBLISH "$channel" ''
     sleep 0.1
   done
 }
 
-# list_clients ASK...: sets clients to a line of "KIND ID" for each connection up to the ID in cutoff, which it sets too.
+# list_clients: sets clients to a line of "KIND ID" for each connection up to the ID in cutoff, which it sets too.
 list_clients() {
   clients=''
-  REPLY=$(ASK_TIMEOUT=5 ask_twice "$@" CLIENT LIST | awk -v cutoff="${cutoff:-}" -v handovers="${handovers-0}" '
+  REPLY=$(ASK_TIMEOUT=5 ask_twice ask_old_master CLIENT LIST | awk -v cutoff="${cutoff:-}" -v handovers="${handovers-0}" '
     !/^id=/ { error = error $0; next }
     { id = substr($1, 4); own = / name=switchmaster-client | lib-name=[^ ]*[(;]switchmaster\)/; if (id + 0 > last + 0) last = id }
     / flags=[a-zA-Z]*M/ && (cutoff == "" || id + 0 < cutoff + 0) { cutoff = id }
@@ -52,7 +52,7 @@ list_clients() {
       if (!last) { print error; exit 1 }
       printf "%s:", (cutoff = cutoff == "" ? last : cutoff)
       for (id in kinds) if (id + 0 <= cutoff + 0) print kinds[id], id
-    }') || { cutoff='' && [ -z "$REPLY" ] || log_once "WARNING: could not list the old master's clients: $REPLY" >&2; return 1; }
+    }') || { cutoff=''; [ -z "$REPLY" ] || log_once "WARNING: could not list the old master's clients: $REPLY" >&2; return 1; }
   cutoff=${REPLY%%:*} clients=${REPLY#*:}
 }
 
@@ -64,32 +64,26 @@ kill_commands() {
     END { if (writers > 2000) print "CLIENT KILL TYPE normal"; while (n) print "CLIENT KILL ID", ids[n--] }'
 }
 
-# kill_kinds PATTERN ASK...: only --pipe sends many commands in one round trip. QUIT ends it before its ECHO, which would need a
+# kill_kinds PATTERN: only --pipe sends many commands in one round trip. QUIT ends it before its ECHO, which would need a
 # permission. It prints no replies, so one command is repeated to see whether it is allowed.
 kill_kinds() {
   local commands
-  commands=$(kill_commands "$1") && shift
+  commands=$(kill_commands "$1")
   [ -n "$commands" ] || return 0
-  printf '%s\n' "$commands" QUIT 2>/dev/null | ASK_TIMEOUT=5 "$@" --pipe >/dev/null
-  kill_clients ID "${commands##* }" "$@"
+  printf '%s\n' "$commands" QUIT 2>/dev/null | ASK_TIMEOUT=5 ask_old_master --pipe >/dev/null
+  kill_clients ID "${commands##* }"
 }
 
-# kill_clients FILTER VALUE ASK...
-kill_clients() {
-  local filter="$1" value="$2"
-  shift 2
-  expect_ok "disconnect the old master's clients" ask_twice "$@" CLIENT KILL "$filter" "$value"
-}
+kill_clients() { expect_ok "disconnect the old master's clients" ask_twice ask_old_master CLIENT KILL "$@"; }
 
-# unpause ASK...
-unpause() { expect_ok "end the old master's pause" ask_twice "$@" CLIENT UNPAUSE; }
+unpause() { expect_ok "end the old master's pause" ask_twice ask_old_master CLIENT UNPAUSE; }
 
-# ask_twice ASK... COMMAND...: a hook and a switchover drain the same node, and one can close the connection of the other.
+# ask_twice COMMAND...: a hook and a switchover drain the same node, and one can close the connection of the other.
 ask_twice() { "$@" || "$@"; }
 
-# is_replica ASK...: sets REPLY to the server's INFO replication.
-is_replica() {
-  REPLY=$(ask_twice "$@" INFO replication)
-  case $REPLY in *role:slave*) return 0 ;; *role:* | '') ;; *) log_once "WARNING: could not read a node's role: $REPLY" >&2 ;; esac
+# is_demoted: sets REPLY to the old master's INFO replication.
+is_demoted() {
+  REPLY=$(ask_twice ask_old_master INFO replication)
+  case $REPLY in *role:slave*) return 0 ;; *role:* | '') ;; *) log_once "WARNING: could not read a node's role: $REPLY" ;; esac
   return 1
 }

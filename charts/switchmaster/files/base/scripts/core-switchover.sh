@@ -31,52 +31,25 @@ writes_min_replicas=''  # The value of min-replicas-to-write before refuse_write
 # if another node is master afterwards and has every acknowledged write.
 switch_over() {
   switch_old=$1 switch_target=${2:-} switch_paused_at='' switch_pause_lapsed=''
-  begin_step
-  if ! retry_step 150 15 previous_failover_is_over; then
-    log "no switchover: the previous failover has not finished:$switch_other_masters still has the master role"
-    return 1
-  fi
-  begin_step
-  if ! retry_step 5 3 master_is_reported; then
-    log "no switchover: no majority of the sentinels reports a master"
-    return 1
-  fi
-  if [ "$switch_named" != "$(address_of "$switch_old")" ]; then
-    log "no switchover: a majority of the sentinels reports $switch_named as master, not $switch_old"
-    return 1
-  fi
+  run_step 150 15 previous_failover_is_over ||
+    decline "the previous failover has not finished:$switch_other_masters still has the master role" || return
+  run_step 5 3 master_is_reported || decline "no majority of the sentinels reports a master" || return
+  [ "$switch_named" = "$(address_of "$switch_old")" ] ||
+    decline "a majority of the sentinels reports $switch_named as master, not $switch_old" || return
   begin_step
   switch_sentinel=$(pick_sentinel)
-  if [ -z "$switch_sentinel" ]; then
-    log "no switchover: no sentinel can run a failover (no quorum, or TILT mode)"
-    return 1
-  fi
+  [ -n "$switch_sentinel" ] || decline "no sentinel can run a failover (no quorum, or TILT mode)" || return
   # A replica that has just restarted keeps the priority 0 of its stop until the sentinel's next poll, up to ten seconds later.
   if ! retry_step 50 5 has_eligible_replica && ! { replica_priorities | grep -q ' [1-9]' && retry_step 90 13 has_eligible_replica; }; then
-    if [ -z "$switch_old_info" ]; then
-      log "no switchover: $switch_old does not reply"
-    else
-      log "no switchover: $switch_sentinel knows no replica that is eligible for promotion, or prefers one that is not connected to $switch_old"
-    fi
-    return 1
+    [ -n "$switch_old_info" ] || decline "$switch_old does not reply" || return
+    decline "$switch_sentinel knows no replica that is eligible for promotion, or prefers one that is not connected to $switch_old" || return
   fi
-  begin_step
-  if ! retry_step 2 5 preflight; then
-    log "no switchover: $switch_obstacle"
-    return 1
-  fi
+  run_step 2 5 preflight || decline "$switch_obstacle" || return
   # A request to a sentinel cannot be withdrawn, so there must be time to see it through.
-  if ! has_time_left 5; then
-    log "no switchover: too little of the termination grace period is left"
-    return 1
-  fi
-  begin_step
-  if ! retry_step 30 3 extend_pause; then
-    log "no switchover: $switch_old did not accept CLIENT PAUSE: ${switch_pause_reply:-no reply}"
-    return 1
-  fi
+  has_time_left 5 || decline "too little of the termination grace period is left" || return
+  run_step 30 3 extend_pause || decline "$switch_old did not accept CLIENT PAUSE: ${switch_pause_reply:-no reply}" || return
   hand_over
-  case $? in 1) unpause ask_old_master; return 1 ;; 2) return 1 ;; esac
+  case $? in 1) unpause; return 1 ;; 2) return 1 ;; esac
   if [ -n "$switch_pause_lapsed" ]; then
     log "WARNING: $switch_new is master, but the write pause on $switch_old may have expired before its demotion: writes accepted in between are lost"
     return 1
@@ -87,49 +60,39 @@ switch_over() {
 # hand_over: runs the steps under the pause. Returns 0 on success, 1 if the old master is still the only one, and 2 if there may be
 # another, so that it must stay paused.
 hand_over() {
-  if ! retry_step 30 5 replicas_caught_up; then
-    log "no switchover: no replica has caught up with the paused master"
-    return 1
-  fi
+  retry_step 30 5 replicas_caught_up || decline "no replica has caught up with the paused master" || return
   switch_candidates=$(connected_replicas)
-  if [ -z "$switch_candidates" ]; then
-    log "no switchover: the master reports no connected replica"
-    return 1
-  fi
+  [ -n "$switch_candidates" ] || decline "the master reports no connected replica" || return
   switch_position=$(printf '%s\n' "$switch_old_info" | replication_position)
-  if ! pause_lasts 3; then
-    log "no switchover: too little of the write pause is left. Retry when the pods are less busy"
-    return 1
-  fi
+  pause_lasts 3 || decline "too little of the write pause is left. Retry when the pods are less busy" || return
   retry_step 20 6 start_failover
   case $switch_reply in
     # Silence is not a refusal: a stalled sentinel runs the command as soon as it resumes.
     '' | OK | *INPROG*) ;;
-    *)
-      log "no switchover: $switch_sentinel replied $switch_reply"
-      return 1
-      ;;
+    *) decline "$switch_sentinel replied $switch_reply" || return ;;
   esac
   # The failover gets a fresh pause, because writes accepted after the first one expired would be lost.
   extend_pause
-  begin_step
-  retry_step 70 5 find_promoted_replica || await_slow_failover || return
+  run_step 70 5 find_promoted_replica || await_slow_failover || return
   if ! printf '%s\n' "$switch_new_info" | continues_history "${switch_position% *}" "${switch_position#* }"; then
     log "no switchover: the sentinels promoted $switch_new, which lacks some writes. $switch_old is left paused for the sentinels to demote"
     return 2
   fi
-  begin_step
-  if ! retry_step 90 9 complete_switchover; then
+  if ! run_step 90 9 complete_switchover; then
     log "$switch_new was promoted, but was not announced, or $switch_old did not confirm its demotion. It is left paused for the sentinels to demote"
     return 2
   fi
 }
+
+decline() { log "no switchover: $1"; return 1; }
 
 ask_old_master() { ask_redis "$switch_old" "$@"; }
 
 # --- Time limits ---
 
 begin_step() { switch_step_began=$(date +%s); }
+
+run_step() { begin_step && retry_step "$@"; }
 
 # retry_step TIMES SECONDS COMMAND...: tries every 0.1 s until the command succeeds, at most until SECONDS after begin_step. That limit
 # keeps the steps within the pause of ten seconds.
@@ -267,17 +230,12 @@ login_obstacle() {
 # hidden_replica_obstacle: prints a reason if the sentinel could promote a replica that it does not list (replica-announced no).
 # Such a replica is harmless only if it is connected to the master and reports priority 0.
 hidden_replica_obstacle() {
-  local view hidden replica
-  view=$(printf 'SENTINEL %s %s\n' MASTER "$MASTER_NAME" REPLICAS "$MASTER_NAME" | ask_sentinel "$switch_sentinel")
-  hidden=$(printf '%s\n' "$view" | awk '
-    field == "num-slaves" { known = $0 }
-    field == "slave-priority" { listed++ }
-    { field = $0 }
-    END { if (known != "") print known - listed }')
-  [ -n "$hidden" ] || { echo "$switch_sentinel does not reply" && return; }
+  local hidden replica old_master="$switch_named"
+  read_view "$switch_sentinel" || { echo "$switch_sentinel does not reply" && return; }
+  hidden=$view_hidden
   for replica in $(connected_replicas); do
     [ "$hidden" -gt 0 ] || return 0
-    if printf '%s\n' "$view" | grep -qxF "$replica"; then continue; fi
+    case "$view_nodes " in *" $replica "*) continue ;; esac
     case $(replication_of "$replica") in *slave_priority:0*replica_announced:0*) hidden=$((hidden - 1)) ;; esac
   done
   [ "$hidden" -le 0 ] ||
@@ -290,7 +248,7 @@ hidden_replica_obstacle() {
 extend_pause() {
   local requested_at
   requested_at=$(date +%s)
-  switch_pause_reply=$(pause_writes 10000 ask_old_master)
+  switch_pause_reply=$(ask_old_master CLIENT PAUSE 10000 WRITE)
   [ "$switch_pause_reply" = OK ] || return 1
   pause_lasts 0 || switch_pause_lapsed=yes
   switch_paused_at=$requested_at
@@ -351,8 +309,7 @@ await_slow_failover() {
     extend_pause
     if find_promoted_replica; then return; fi
     if failover_is_abandoned && ! find_promoted_replica; then
-      log "no switchover: $switch_sentinel ended the failover without a promotion (its reply: ${switch_reply:-none})"
-      return 1
+      decline "$switch_sentinel ended the failover without a promotion (its reply: ${switch_reply:-none})" || return
     fi
     sleep 0.5
   done
@@ -362,9 +319,8 @@ await_slow_failover() {
 
 # failover_is_abandoned: succeeds if the sentinel replies, runs no failover, and still reports the old master.
 failover_is_abandoned() {
-  ask_sentinel "$switch_sentinel" SENTINEL MASTER "$MASTER_NAME" | awk -v old="$(address_of "$switch_old")" '
-    { value[before] = $0; before = $0 }
-    END { exit !(value["flags"] != "" && value["flags"] !~ /failover_in_progress/ && value["ip"] ":" value["port"] == old) }'
+  local old_master="$switch_named"
+  read_view "$switch_sentinel" && [ "$view_master" = "$old_master" ] && [ "$view_flags" = "${view_flags#*failover_in_progress}" ]
 }
 
 # complete_switchover: succeeds once the old master is a replica, and its clients are released.
@@ -384,7 +340,7 @@ complete_switchover() {
   esac
   complete_move && return
   # The hook may have demoted it before the next failover began.
-  [ "$view_master" != "$old_master" ] && drain_clients ask_old_master
+  [ "$view_master" != "$old_master" ] && drain_clients
 }
 
 # --- Refusing writes ---
@@ -435,8 +391,7 @@ prepare_shutdown() {
   # A cluster that hibernates wakes with the same master, so none of its nodes may wait for another.
   if [ "$(setting hibernate false)" != true ]; then
     # For a master, this applies once it is a replica of its successor.
-    begin_step
-    retry_step 3 3 set_priority "$SELF" 0
+    run_step 3 3 set_priority "$SELF" 0
     if [ "$role" = slave ]; then
       retire_replica
       # A failover may have chosen it before.
@@ -456,8 +411,7 @@ retire_master() {
     return
   fi
   switch_deadline=''
-  begin_step
-  retry_step 30 3 refuse_writes || log 'WARNING: the server did not reply, so it may accept writes until it shuts down'
+  run_step 30 3 refuse_writes || log 'WARNING: the server did not reply, so it may accept writes until it shuts down'
   retry_step 50 5 no_replica_is_behind || log "WARNING: shutting down although a replica has not received all writes"
 }
 
@@ -470,9 +424,8 @@ no_replica_is_behind() {
 # retire_replica: waits until no sentinel would promote this node and no failover counts on it. A sentinel considers a stopped node
 # available until down-after has passed, and would wait for its promotion until the failover times out.
 retire_replica() {
-  begin_step
   # The sentinels of Redis 6.2 ask a replica only every ten seconds.
-  retry_step 120 12 withdraw_from_promotion || log 'WARNING: shutting down although a sentinel may still promote this replica'
+  run_step 120 12 withdraw_from_promotion || log 'WARNING: shutting down although a sentinel may still promote this replica'
 }
 
 withdraw_from_promotion() {

@@ -103,7 +103,7 @@ pause_early() {
   conf_value leader-epoch 0 && voted_at=$REPLY
   conf_value config-epoch 0
   [ "$voted_at" -gt "$REPLY" ] || { log "no early pause: the sentinel's file shows no open election"; return; }
-  reply=$(pause_writes "$pause_ms" ask_old_master)
+  reply=$(ask_old_master CLIENT PAUSE "$pause_ms" WRITE)
   case $reply in
     OK) ;;
     '') log "no early pause: $old_master does not reply" ;;
@@ -133,7 +133,7 @@ pause_commands() {
   echo 'CLIENT SETNAME sentinel-hook-cmd'
   while read -r line && [ "$previous $line" != 'message +switch-master' ]; do
     # If the connection was closed, the first command fails and the second reconnects.
-    [ "$line" != "master $MASTER_NAME $1" ] || { pause_writes "$pause_ms" echo && pause_writes "$pause_ms" echo; }
+    [ "$line" != "master $MASTER_NAME $1" ] || { echo "CLIENT PAUSE $pause_ms WRITE" && echo "CLIENT PAUSE $pause_ms WRITE"; }
     previous=$line
   done
 }
@@ -168,7 +168,7 @@ follow_up() {
     log "not repointing: the sentinel does not report $new_master"
   fi
   # The next failover may have begun, which releases only the clients of its own old master.
-  drain_clients ask_old_master
+  drain_clients
 }
 
 # check_installation: reports at the sentinel's start what would otherwise show only in a failover.

@@ -239,7 +239,7 @@ finish_demotion() {
   [ -n "$monitor_stepped_down" ] || return 0
   monitor_stepped_down=''
   # The monitor must not wait for slow subscribers.
-  drain_clients ask_self &
+  switch_old=$SELF drain_clients &
 }
 
 # --- Repairs ---

@@ -33,7 +33,8 @@ const inShell =
   ([shell, ...args]: readonly [string, ...string[]]): Program =>
   async ({ host, port }) => {
     const script = `set -u; for file in core host core-failover; do . "$SCRIPTS/$file.sh"; done
-      drain_clients ask_as drain secret ${host}:${port} 2>&1 | grep -v released || :`
+      ask_old_master() { ask_as drain secret ${host}:${port} "$@"; }
+      drain_clients 2>&1 | grep -v released || :`
     const env = { ...process.env, SCRIPTS, ASK_TIMEOUT: '10' }
     return (await promisify(execFile)(shell, [...args, '-c', script], { env })).stdout
   }

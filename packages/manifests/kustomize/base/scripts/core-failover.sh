@@ -2,21 +2,14 @@
 # The steps that move a master, for the failover hook and the switchover. "Moving a master" in docs/server-scripts.md gives their order
 # and its reasons. Any run may be late, repeated or killed, so each step acts on what the servers report.
 #
-# The caller sets old_master and new_master to addresses, and defines ask_old_master. ASK... is a command that sends its arguments to
-# one server. The steps avoid piping commands to a data node, because redis-cli 7.0 would first download their documentation.
+# The caller sets old_master and new_master to addresses, and defines ask_old_master. The steps avoid piping commands to a data node,
+# because redis-cli 7.0 would first download their documentation.
 # shellcheck disable=SC2034,SC2154 # the caller's variables
 
 . "$SCRIPTS/core-clients.sh"
 
-# The hook changes these.
+# The hook changes these. A pause expires by itself, and never shortens an earlier one.
 pause_ms=2500 survey_seconds=1 REPLICAOF_COMMAND=REPLICAOF
-
-# pause_writes MILLISECONDS ASK...: prints the reply. A pause expires by itself, and never shortens an earlier one.
-pause_writes() {
-  local milliseconds="$1"
-  shift
-  "$@" CLIENT PAUSE "$milliseconds" WRITE
-}
 
 # ask_member ADDRESS COMMAND...: a node that is stopping reaches its own server by another address.
 ask_member() { if [ "$1" = "$old_master" ]; then shift && ask_old_master "$@"; else ask_node "$@"; fi; }
@@ -59,14 +52,14 @@ finish_move() {
 release_old_master() {
   case " $move_nodes" in *" $old_master,master"* | *" $old_master,silent"*) return 1 ;; *" $old_master,"*) ;; *) return 1 ;; esac
   # The delay gives the clients that follow the sentinels the time to leave, and a switchover the time to demote it.
-  if drain_clients ask_old_master || { sleep 0.2 && drain_clients ask_old_master; }; then return; fi
+  if drain_clients || { sleep 0.2 && drain_clients; }; then return; fi
   REPLY=$(ask_old_master "$REPLICAOF_COMMAND" no-host no-port)
   case $REPLY in
     '') return 1 ;;
     *NOPERM* | *'unknown command'*) log "WARNING: could not repoint $old_master: $REPLY" ;;
     *) log "WARNING: $old_master may have data that $new_master lacks, which Sentinel will discard" ;;
   esac
-  disconnect_clients ask_old_master && log "disconnected the clients of $old_master"
+  disconnect_clients && log "disconnected the clients of $old_master"
   return 1
 }
 
@@ -91,7 +84,7 @@ repoint() {
 # demote: as in Sentinel's own demotion, the same request closes the connections that would get an error from a replica.
 demote() {
   {
-    list_clients ask_old_master
+    list_clients
     kills=$(kill_commands idle)
     ! read -r _ <&3 || echo "$kills$NEWLINE$REPLICAOF_COMMAND ${new_master%:*} ${new_master##*:}"
     echo QUIT
@@ -229,7 +222,7 @@ survey() (
   ASK_TIMEOUT=$survey_seconds
   for address in $view_nodes; do
     [ "$address" != "$new_master" ] || continue
-    { { [ "$address" != "$1" ] || pause_writes "$pause_ms" ask_old_master; } && ask_member "$address" INFO replication; } |
+    { { [ "$address" != "$1" ] || ask_old_master CLIENT PAUSE "$pause_ms" WRITE; } && ask_member "$address" INFO replication; } |
       describe_node "$address" &
   done
   wait

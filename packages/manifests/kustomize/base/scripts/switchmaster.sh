@@ -34,8 +34,7 @@ no_promotion_is_pending() {
 switchover() {
   local old
   # A promoted node is master up to a second before the sentinels report it.
-  begin_step
-  retry_step 50 5 no_promotion_is_pending
+  run_step 50 5 no_promotion_is_pending
   if [ $# -gt 0 ]; then
     switch_over_to "${1#"$PREFIX"}"
     return
@@ -61,8 +60,7 @@ switch_over_to() {
     *) log "no switchover: $target_pod is not connected to the master"; return 1 ;;
   esac
   # Until the pod is eligible, monitor-redis.sh would overwrite its priority.
-  begin_step
-  if ! retry_step 90 9 target_is_eligible; then
+  if ! run_step 90 9 target_is_eligible; then
     log "no switchover: $target_pod has not finished its initial sync"
     return 1
   fi
@@ -87,7 +85,7 @@ switch_over_to() {
 
 target_is_eligible() { [ "$(ask_redis "$target_pod" CONFIG GET replica-priority | tail -n 1)" = 100 ]; }
 
-set_target_priority() { begin_step && retry_step 30 10 set_priority "$target_pod" "$1"; }
+set_target_priority() { run_step 30 10 set_priority "$target_pod" "$1"; }
 
 restore_priority() {
   set_target_priority 100 && return

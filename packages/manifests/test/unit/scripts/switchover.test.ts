@@ -26,7 +26,7 @@ const caughtUp = (
   ).trim() === 'yes'
 
 /** Stands for the steps from the verification on, which the hook shares. */
-const MOVE = `sentinel_names() { :; }; read_view() { view_master=$switch_new view_script=; }
+const MOVE = `sentinel_names() { :; }; read_view() { view_master=\${switch_new:-$NAMED:6379} view_flags=\${FLAGS:-} view_script=; }
   complete_move() { [ "$(ask_old_master MOVE "$new_master")" = OK ]; }; drain_clients() { false; }`
 
 /** A switchover whose servers do this, in parts of the shell; returns how it ended, and what it told the old master. */
@@ -44,8 +44,8 @@ const handedOver = (command: (typeof SHELLS)[number], servers: string): readonly
     find_promoted_replica() { switch_new=10.0.0.11:6379; }
     ask_old_master() { echo "$*" >&3; echo OK; }
     address_of() { echo 10.0.0.10:6379; }
-    ask_sentinel() { case $3 in FAILOVER) echo OK ;; *) printf 'ip\\n%s\\nport\\n6379\\nflags\\n%s\\n' "$NAMED" "$FLAGS" ;; esac; }
-    FLAGS=master NAMED=10.0.0.10 switch_new_info=
+    ask_sentinel() { echo OK; }
+    FLAGS=master NAMED=10.0.0.10 switch_named=10.0.0.10:6379 switch_new_info=
     ${MOVE}
     ${servers}
     { hand_over; echo "ended with $?"; } 3>&1`,

@@ -1,3 +1,4 @@
+import { connect } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { expect, test, vi } from 'vitest'
 import { waitUntilInSync } from '../../../../../e2e/src/faults/recovery.js'
@@ -20,6 +21,11 @@ test.for([...GAPS_MS.entries()])(
     const writers = startWriters({ write: (id) => client.write(id), count: 4, restMs: 10 })
     context.onTestFinished(() => writers.stop().then(() => client.close()))
     await writers.acknowledge(20)
+
+    // A client that never leaves must not keep the former master from replicating.
+    const stalled = connect(cluster.master.port, cluster.master.host).on('error', () => {})
+    context.onTestFinished(() => void stalled.destroy())
+    stalled.write('CLIENT SETNAME switchmaster-client\r\n')
 
     await cluster.failover({ via: sentinels[0] })
     await sleep(gapMs)
