@@ -52,7 +52,10 @@ finish_move() {
 release_old_master() {
   case " $move_nodes" in *" $old_master,master"* | *" $old_master,silent"*) return 1 ;; *" $old_master,"*) ;; *) return 1 ;; esac
   # The delay gives the clients that follow the sentinels the time to leave, and a switchover the time to demote it.
-  if drain_clients || { sleep 0.2 && drain_clients; }; then return; fi
+  if drain_clients || { sleep 0.2 && drain_clients; }; then
+    case " $move_nodes" in *" $old_master,follows"*) ;; *) log "repointed $old_master to $new_master, and released its clients" ;; esac
+    return
+  fi
   REPLY=$(ask_old_master "$REPLICAOF_COMMAND" no-host no-port)
   case $REPLY in
     '') return 1 ;;
@@ -72,7 +75,7 @@ for_nodes() (
 # repoint ADDRESS: without a permit on descriptor 3, the command has no port and fails.
 repoint() {
   local reply
-  case $1 in "$new_master") return ;; "$old_master") demote && return ;; esac
+  case $1 in "$new_master") return ;; "$old_master") demotion_commands | pipe_to_old_master; return ;; esac
   reply=$({ read -r _ <&3 && printf %s "${new_master##*:}"; } | ASK_TIMEOUT=2 ask_node "$1" -x "$REPLICAOF_COMMAND" "${new_master%:*}")
   case $reply in
     OK*) log "repointed $1 to $new_master" ;;
@@ -81,14 +84,11 @@ repoint() {
   esac
 }
 
-# demote: as in Sentinel's own demotion, the same request closes the connections that would get an error from a replica.
-demote() {
-  {
-    list_clients
-    kills=$(kill_commands idle)
-    ! read -r _ <&3 || echo "$kills$NEWLINE$REPLICAOF_COMMAND ${new_master%:*} ${new_master##*:}"
-    echo QUIT
-  } | ASK_TIMEOUT=5 ask_old_master --pipe >/dev/null || :
+# demotion_commands: as in Sentinel's own demotion, the same request closes the connections that would get an error from a replica.
+demotion_commands() {
+  list_clients
+  kills=$(kill_commands idle)
+  ! read -r _ <&3 || echo "$kills$NEWLINE$REPLICAOF_COMMAND ${new_master%:*} ${new_master##*:}"
 }
 
 save_role() { ASK_TIMEOUT=5 expect_ok "save the role of $1" ask_twice ask_member "$1" CONFIG REWRITE; }

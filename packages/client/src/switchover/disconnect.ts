@@ -19,7 +19,7 @@ const STAY_MS = { idle: 0, paused: 0, subscriber: 300, own: 5000, reading: 15_00
 type Kind = keyof typeof STAY_MS
 
 /** The time for Switchmaster clients to leave. It is short, because the next failover could promote the paused node without its data. */
-const GRACE_MS = 120
+const GRACE_MS = 100
 
 /** The server scans all connections for each CLIENT KILL, so closing 10,000 by their IDs takes a second. */
 const MOST_KILLS = 2000

@@ -9,26 +9,24 @@ disconnect_clients() { kill_clients TYPE normal && kill_clients TYPE pubsub; }
 # drain_clients: does the same for the former clients of a demoted master, and ends its pause. Fails unless it is a replica.
 drain_clients() {
   local began clients cutoff='' handovers=0 due='idle|paused' channel=__switchmaster__:handover
-  read_clock && began=$REPLY
-  while sleep 0.06 && list_clients && { has_clients paused || has_clients own; } && is_before $((began + 120)); do :; done
   # Another failover may promote the node at any time.
-  is_demoted || return 1
+  { sleep 0.05 && is_demoted; } || return 1
   case $REPLY in *_read_only:0*) due="$due|own" ;; esac
-  { [ -n "$cutoff" ] && kill_kinds "$due"; } || disconnect_clients
+  # The node does not replicate while it is paused, so one request ends the grace period. The second unpause reports a refusal.
+  {
+    if sleep 0.02 && list_clients; then kill_commands "$due"; else printf 'CLIENT KILL TYPE %s\n' normal pubsub; fi
+    echo 'CLIENT UNPAUSE'
+  } | pipe_to_old_master
   unpause
-  [ -z "$clients" ] || log 'released the clients of the old master'
   read_clock && began=$REPLY
   while [ "$due" != '[a-z]' ]; do
     handovers=$(ask_twice ask_old_master PUBSUB NUMSUB "$channel" | grep . | tail -n 1)
-    # A server that has stopped has no clients left.
-    [ -n "$handovers" ] || is_demoted || return 0
-    expect_ok 'count the subscribers in a handover' echo "$handovers" || handovers=''
-    [ -n "$clients" ] || [ "${handovers:-0}" != 0 ] || break
+    [ -z "$handovers" ] || expect_ok 'count the subscribers in a handover' echo "$handovers" || handovers=''
     is_before $((began + 300)) || due='idle|paused|subscriber'
     is_before $((began + 5000)) || due="$due|own"
     is_before $((began + 15000)) || due='[a-z]'
-    { list_clients && is_demoted && kill_kinds "$due"; } || return 0
-    [ "$handovers" = 0 ] || has_clients own ||
+    { list_clients && [ "$clients${handovers:-0}" != 0 ] && is_demoted && kill_kinds "$due"; } || return 0
+    [ "$handovers" = 0 ] || [ "$clients" != "${clients#*own}" ] ||
       expect_ok 'tell the subscribers that the publishers are gone' ask_twice ask_old_master PUBLISH "$channel" ''
     sleep 0.1
   done
@@ -52,11 +50,9 @@ list_clients() {
       if (!last) { print error; exit 1 }
       printf "%s:", (cutoff = cutoff == "" ? last : cutoff)
       for (id in kinds) if (id + 0 <= cutoff + 0) print kinds[id], id
-    }') || { cutoff=''; [ -z "$REPLY" ] || log_once "WARNING: could not list the old master's clients: $REPLY" >&2; return 1; }
+    }') || { [ -z "$REPLY" ] || log_once "WARNING: could not list the old master's clients: $REPLY" >&2; return 1; }
   cutoff=${REPLY%%:*} clients=${REPLY#*:}
 }
-
-has_clients() { case $clients in *"$1"*) ;; *) return 1 ;; esac; }
 
 # kill_commands PATTERN: prints the commands that close the connections of these kinds.
 kill_commands() {
@@ -64,13 +60,15 @@ kill_commands() {
     END { if (writers > 2000) print "CLIENT KILL TYPE normal"; while (n) print "CLIENT KILL ID", ids[n--] }'
 }
 
-# kill_kinds PATTERN: only --pipe sends many commands in one round trip. QUIT ends it before its ECHO, which would need a
-# permission. It prints no replies, so one command is repeated to see whether it is allowed.
+# pipe_to_old_master: only --pipe sends many commands in one round trip. QUIT ends it before its ECHO, which would need a permission.
+pipe_to_old_master() { printf '%s\n' "$(cat)" QUIT 2>/dev/null | ASK_TIMEOUT=5 ask_old_master --pipe >/dev/null; }
+
+# kill_kinds PATTERN: a pipe prints no replies, so one command is repeated to see whether it is allowed.
 kill_kinds() {
   local commands
   commands=$(kill_commands "$1")
   [ -n "$commands" ] || return 0
-  printf '%s\n' "$commands" QUIT 2>/dev/null | ASK_TIMEOUT=5 ask_old_master --pipe >/dev/null
+  echo "$commands" | pipe_to_old_master
   kill_clients ID "${commands##* }"
 }
 

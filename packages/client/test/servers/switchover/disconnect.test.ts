@@ -34,7 +34,7 @@ const inShell =
   async ({ host, port }) => {
     const script = `set -u; for file in core host core-failover; do . "$SCRIPTS/$file.sh"; done
       ask_old_master() { ask_as drain secret ${host}:${port} "$@"; }
-      drain_clients 2>&1 | grep -v released || :`
+      drain_clients 2>&1 || :`
     const env = { ...process.env, SCRIPTS, ASK_TIMEOUT: '10' }
     return (await promisify(execFile)(shell, [...args, '-c', script], { env })).stdout
   }

@@ -41,10 +41,8 @@ export const drainClients = async (ask: (command: string) => Promise<unknown>): 
   const kill = (lines: string[]): Promise<unknown> => Promise.all(lines.map((line) => ask(killCommand(line))))
   const isReplica = async (): Promise<boolean> => String(await ask('INFO replication')).includes('role:slave')
 
-  const began = performance.now()
-  do await sleep(60).then(list)
-  while (all('paused').length + all('own').length > 0 && performance.now() < began + 120)
-  if (!(await isReplica())) return
+  if (!(await sleep(50).then(isReplica))) return
+  await sleep(20).then(list)
   await kill([...all('idle'), ...all('paused')])
   await ask('CLIENT UNPAUSE')
 

@@ -28,7 +28,7 @@ const PLACE = 'bench'
 const RECOVERED_WRITES = 800
 /** Sentinel pings once a second, so the moment of a fault within that second decides how soon it is detected. */
 const PING_PERIOD_MS = 1_000
-/** By this time a leader has promoted a replica, and has usually not announced it yet. */
+/** By this time a leader has promoted a replica, which Sentinel alone would not have announced yet. */
 const LEADER_DEATH_MS = 600
 
 export interface FaultResult {

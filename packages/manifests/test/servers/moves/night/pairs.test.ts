@@ -22,6 +22,8 @@ test.for([...GAPS_MS.entries()])(
     context.onTestFinished(() => writers.stop().then(() => client.close()))
     await writers.acknowledge(20)
 
+    // Sentinel then chooses the former master again, which the first failover has paused.
+    if (pair % 2 === 0) await cluster.command(cluster.master, 'CONFIG', 'SET', 'replica-priority', 10)
     // A client that never leaves must not keep the former master from replicating.
     const stalled = connect(cluster.master.port, cluster.master.host).on('error', () => {})
     context.onTestFinished(() => void stalled.destroy())
