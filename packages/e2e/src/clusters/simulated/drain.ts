@@ -41,8 +41,8 @@ export const drainClients = async (ask: (command: string) => Promise<unknown>): 
   const kill = (lines: string[]): Promise<unknown> => Promise.all(lines.map((line) => ask(killCommand(line))))
   const isReplica = async (): Promise<boolean> => String(await ask('INFO replication')).includes('role:slave')
 
-  if (!(await sleep(50).then(isReplica))) return
-  await sleep(20).then(list)
+  if (!(await sleep(70).then(isReplica))) return
+  await list()
   await kill([...all('idle'), ...all('paused')])
   await ask('CLIENT UNPAUSE')
 

@@ -10,11 +10,11 @@ disconnect_clients() { kill_clients TYPE normal && kill_clients TYPE pubsub; }
 drain_clients() {
   local began clients cutoff='' handovers=0 due='idle|paused' channel=__switchmaster__:handover
   # Another failover may promote the node at any time.
-  { sleep 0.05 && is_demoted; } || return 1
+  { sleep 0.07 && is_demoted; } || return 1
   case $REPLY in *_read_only:0*) due="$due|own" ;; esac
   # The node does not replicate while it is paused, so one request ends the grace period. The second unpause reports a refusal.
   {
-    if sleep 0.02 && list_clients; then kill_commands "$due"; else printf 'CLIENT KILL TYPE %s\n' normal pubsub; fi
+    if list_clients; then kill_commands "$due"; else printf 'CLIENT KILL TYPE %s\n' normal pubsub; fi
     echo 'CLIENT UNPAUSE'
   } | pipe_to_old_master
   unpause

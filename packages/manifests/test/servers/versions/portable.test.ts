@@ -30,7 +30,7 @@ test.each(shells)('under %s, the scripts handle a planned failover, a crash and 
   const { write } = await failOverWithWaitingWrite(cluster)
   expect(await write).toMatch(/Connection is closed/)
   await expect.poll(() => roleOf(cluster, first), SOON).toBe('slave')
-  expect(await logOf(cluster.sentinels)).toContain(`repointed ${first.host}:${first.port}`)
+  await expect.poll(() => logOf(cluster.sentinels), SOON).toContain(`repointed ${first.host}:${first.port}`)
   const second = await successorOf(cluster, first)
   await cluster.waitHealthy({ hurry: true })
   await expect.poll(() => cluster.command(second, 'INFO', 'stats'), SOON).toContain('sync_full:0')
