@@ -6,7 +6,7 @@ import { type LocalNode, published, type SentinelEvent } from '../../../../../e2
 import { failOverWithWaitingWrite, logOf, roleOf, SOON, start, successorOf } from '../cluster.js'
 
 const SENTINEL_USER =
-  'sentinel on >secret &* +multi +slaveof +ping +exec +subscribe +config|rewrite +role +publish +info +client|setname +client|kill +script|kill'
+  'sentinel on >secret resetchannels &__sentinel__:hello +multi +slaveof +ping +exec +subscribe +config|rewrite +role +publish +info +client|setname +client|kill +script|kill'
 
 const withUser = (grants: string) =>
   start({
