@@ -105,9 +105,10 @@ export const findings = (sets: ResultSets): string => {
     `**After a crash on plain servers, the downtime is Sentinel's.** Writes resumed after ${time('kill-min-replicas-downtime', OURS)}, against
     ${time('kill-min-replicas-downtime', TUNED)} with tuned ioredis, ${time('kill-min-replicas-downtime', PLAIN)} with its defaults, and
     ${time('kill-min-replicas-downtime', POLLING)} with tuned node-redis.`,
-    `**With the server scripts, no client lost a write in a planned failover, and Switchmaster resumes first.** Its downtime was
+    `**With the server scripts, no client lost a write in a planned failover, and all resume sooner after a crash.** Switchmaster's downtime was
     ${downtimeWithScripts(sets, 'planned-scripts', OURS)} there and ${downtimeWithScripts(sets, 'kill-scripts', OURS)} after a crash of the Redis process, against
-    ${downtimeWithScripts(sets, 'planned-scripts', TUNED)} and ${downtimeWithScripts(sets, 'kill-scripts', TUNED)} with tuned ioredis on the same servers.`,
+    ${downtimeWithScripts(sets, 'planned-scripts', TUNED)} and ${downtimeWithScripts(sets, 'kill-scripts', TUNED)} with tuned ioredis on the same servers. ioredis with its defaults took
+    ${downtimeWithScripts(sets, 'planned-scripts', PLAIN)} and ${downtimeWithScripts(sets, 'kill-scripts', PLAIN)}.`,
     `**Throughput is about level with the fastest other client, and higher for hashes and pipelines.** With 64 to 512 commands in flight, throughput
     is ${againstFastest(sets, 'reads')} times the fastest peer's for reads and pipelines, and
     ${againstFastest(sets, 'writes')} times for writes, scripts and transactions. It is ${againstFastest(sets, 'largeOrFew')} times

@@ -51,16 +51,15 @@ it('supports the claims that only Switchmaster is lossless in planned failovers,
   expect(durable.map(({ worst }) => worst)).toEqual(Array(2 * PUBLISHED_FAULTS.length).fill(0))
 })
 
-it('supports the claims that the server scripts help every client, and that Switchmaster then resumes first', () => {
+it('supports the claims that the server scripts help every client, and that ioredis then resumes within 0.8 s', () => {
   const downtime = (kind: string, client: string, results = faultsOf(sets)): number =>
     figureOf(results, `${kind}-downtime`, client).median ?? Number.POSITIVE_INFINITY
   for (const { name } of CLIENTS) {
     expect(figureOf(sets.scripts, 'planned-scripts-lost', name).worst, name).toBe(0)
     expect(downtime('kill-scripts', name, sets.scripts), name).toBeLessThan(downtime('kill-min-replicas', name))
-    if (name === OURS || name === DURABLE) continue
-    for (const kind of ['planned-scripts', 'kill-scripts'])
-      expect(downtime(kind, OURS, sets.scripts), name).toBeLessThan(downtime(kind, name, sets.scripts))
   }
+  for (const kind of ['planned-scripts', 'kill-scripts'])
+    for (const name of [OURS, DURABLE, 'ioredis']) expect(downtime(kind, name, sets.scripts), name).toBeLessThan(800)
 })
 
 it('shows every section, and refuses an unknown one', () => {
