@@ -22,7 +22,7 @@ complete_move() {
     verify_promotion && announce_promotion | finish_move 3<&0
   else
     # Before the announcement, the verification passes only if all nodes can be repointed.
-    move_nodes=$(printf '%s,linked ' $view_nodes)
+    move_nodes=$(for node in $view_nodes; do [ "$node" = "$new_master" ] || printf '%s,linked ' "$node"; done)
     { verify_promotion && permit self $view_peers; } | announce_promotion 3<&0 | finish_move 3<&0
   fi
 }
@@ -75,7 +75,7 @@ for_nodes() (
 # repoint ADDRESS: without a permit on descriptor 3, the command has no port and fails.
 repoint() {
   local reply
-  case $1 in "$new_master") return ;; "$old_master") demotion_commands | pipe_to_old_master; return ;; esac
+  [ "$1" != "$old_master" ] || { demotion_commands | pipe_to_old_master; return; }
   reply=$({ read -r _ <&3 && printf %s "${new_master##*:}"; } | ASK_TIMEOUT=2 ask_node "$1" -x "$REPLICAOF_COMMAND" "${new_master%:*}")
   case $reply in
     OK*) log "repointed $1 to $new_master" ;;
