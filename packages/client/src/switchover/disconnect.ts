@@ -18,8 +18,8 @@ import type { WritePause } from './write-pause.js'
 const STAY_MS = { idle: 0, paused: 0, subscriber: 300, own: 5000, reading: 15_000 } as const
 type Kind = keyof typeof STAY_MS
 
-/** The time for Switchmaster clients to leave. It is short, because the next failover could promote the paused node without its data. */
-const GRACE_MS = 100
+/** The time for Switchmaster clients to leave. A replica runs scripts, so the pause waits longer for those with the label. */
+const LEAVE_MS = { paused: 100, own: 1000 } as const
 
 /** The server scans all connections for each CLIENT KILL, so closing 10,000 by their IDs takes a second. */
 const MOST_KILLS = 2000
@@ -62,8 +62,10 @@ export const drainClients = async (
   clock: Clock,
   deadline: number,
   onUnpaused: () => void = () => {},
+  mayWait: () => boolean = () => true,
 ): Promise<string[]> => {
   const startedAt = clock.now()
+  const isWithin = (kind: keyof typeof LEAVE_MS): boolean => clock.now() < startedAt + LEAVE_MS[kind]
   const refusals = new Set<string>()
   const ask = async (...commands: string[][]): Promise<unknown[] | undefined> => {
     // The failover hook closes this connection too when it takes the same steps.
@@ -96,10 +98,11 @@ export const drainClients = async (
     return due.length === 0 || (await ask(...killCommands(due))) !== undefined
   }
 
-  while ((await list()) && (has('paused') || has('own')) && clock.now() < startedAt + GRACE_MS) await sleep(clock, 20)
+  while ((await list()) && (has('paused') || has('own')) && isWithin('paused')) await sleep(clock, 20)
   if (!(await isReplica())) return [...refusals]
   pause.abandon()
   if (cutoff === Infinity || !(await killDue(0))) await ask(KILL_NORMAL, KILL_SUBSCRIBERS)
+  while (has('own') && mayWait() && isWithin('own')) await sleep(clock, 20).then(list)
   if (await ask(['CLIENT', 'UNPAUSE'])) onUnpaused()
 
   for (const unpausedAt = clock.now(); ; await sleep(clock, 100)) {

@@ -359,7 +359,9 @@ class Run {
     if (isDemoted) {
       // A writable replica would acknowledge the writes of clients that the sentinels still send there.
       if (!soon && !(await pause.refusesWrites())) await confirmation
-      await drainClients(pause, this.#clock, this.#deadline - OVERDUE_MS, onUnpaused).then(
+      // A paused node does not replicate, and the next failover may promote it.
+      const mayWait = (): boolean => soon === true && !this.#access.watch.candidate
+      await drainClients(pause, this.#clock, this.#deadline - OVERDUE_MS, onUnpaused, mayWait).then(
         ([refusal]) =>
           refusal && warnOnce('SWITCHMASTER_SWITCHOVER_DENIED', `In a switchover, ${refusal}. See docs/acl.md.`),
         () => disconnectClients(pause),

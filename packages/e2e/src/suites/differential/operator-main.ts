@@ -15,7 +15,7 @@ const report = (message: OperatorMessage): void => parentPort?.postMessage(messa
 const MAX_WAIT_MS = 1500
 
 /**
- * Only what is sent between the pause and the sentinels' choice gets refused. That takes about 100 ms, so programs on a
+ * Only what is sent between the pause and the sentinels' choice gets paused. That takes about 100 ms, so programs on a
  * busy machine would miss it if the operator did not wait for them.
  */
 const reach = (moment: Moment): void => {

@@ -39,7 +39,7 @@ export const startRealTime = async (mode: Mode, hasHooks: boolean, signal: Abort
   try {
     const { title, version } = await serverOf(reference)
     const cluster = await startLocal(clusterOptions(mode, hasHooks))
-    // Only this mode has to show refusals. On a busy machine, a paused command can outlast the client's wait for the old master.
+    // Only this mode has to show paused commands. On a busy machine, a paused command can outlast the client's wait for the old master.
     const workerData = { awaitsPrograms: mode === 'default' }
     const operator = new Worker(new URL('./operator-main.js', import.meta.url), { workerData })
     let programs = 0

@@ -29,7 +29,7 @@ export interface ProgramOptions {
   readonly cache?: NonNullable<Options['cache']>
   readonly username?: string
   readonly password?: string
-  /** The client ignores the sentinels' early news, and learns of a switchover when the old master refuses a write. */
+  /** The client ignores the sentinels' early news, and learns of a switchover from its announcement or a refusal. */
   readonly unaware: boolean
 }
 

@@ -5,7 +5,8 @@ import { runDifferential } from './run.js'
 it('gives random programs the replies and data of plain ioredis through planned failovers', async ({ signal }) => {
   const { code, output } = await runDifferential(['--seeds', '1-12', '--no-shrink'], signal)
   expect(output).toContain('12 of 12 seeds equal')
-  expect(output).toMatch(/[1-9]\d* commands held, [1-9]\d* refused/)
+  // The announcement precedes the demotion, so only the late clients of simulated/differential.test.ts are sure to be refused.
+  expect(output).toMatch(/[1-9]\d* commands held/)
   expect(code).toBe(0)
 })
 

@@ -71,6 +71,16 @@ it('a replica that the user may not repoint is left to the leader', () => {
   expect(result).toMatchObject({ ...CLEAN, byLeader: 1 })
 })
 
+it('the next failover ends the wait for a stalled client, and loses nothing by promoting the old master', () => {
+  const result = scenario(`
+    await cluster.command(master, 'CONFIG', 'SET', 'replica-priority', 10)
+    await cluster.command(master, 'CLIENT', 'SETNAME', 'switchmaster-client')
+    await move({ promoted: () => sleep(400).then(() => cluster.command(leader, 'SENTINEL', 'FAILOVER', name)) })
+    await sleep(15_000)`)
+  expect(result).toMatchObject({ lost: 0, failovers: 2 })
+  expect(result.pausedMs).toBeGreaterThan(500)
+})
+
 it('a hidden replica is repointed', () => {
   const result = scenario(`
     await cluster.command(replicas[1], 'CONFIG', 'SET', 'replica-priority', 0)

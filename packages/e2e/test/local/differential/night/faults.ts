@@ -33,6 +33,8 @@ export const FAULTS: readonly Fault[] = [
   },
   {
     name: "a refusal inside EXEC's reply is passed on",
+    through: 'switchover',
+    isSimulated: true,
     found: /^ {2}at .*exec.*\n {2}client .*(READONLY You|MASTERDOWN)/im,
     changes: [
       {
@@ -44,8 +46,8 @@ export const FAULTS: readonly Fault[] = [
   },
   {
     name: 'a read overtakes a refused write',
-    // If any program is paused at a script, the demoted master refuses reads too, and hides this fault.
-    jobs: 2,
+    through: 'switchover',
+    isSimulated: true,
     found: STALE_READ,
     changes: [
       {
