@@ -1,5 +1,7 @@
+import { setTimeout as sleep } from 'node:timers/promises'
 import fc from 'fast-check'
 import type { LocalCluster } from '../../clusters/local/cluster.js'
+import type { LocalNode } from '../../clusters/local/server-process.js'
 import type { ClientPlace } from '../../clusters/network.js'
 import { type Arrivals, anyArrivals } from './actions/arrivals.js'
 import { anyStall, type Stall } from './actions/stall.js'
@@ -84,4 +86,13 @@ export const slowLinks = async (
   if (replyLagMs) await cluster.delay(cluster.master, clients, replyLagMs)
   if (replicaReplyLagMs) await cluster.delay(cluster.replicas, clients, replicaReplyLagMs)
   if (ackLag) await cluster.delay(cluster.replicas.slice(0, ackLag.replicas), cluster.master, ackLag.ms)
+}
+
+/** Ends the pause at the demotion, as its expiry would. Otherwise the client leaves before the old master refuses anything. */
+export const unpauseWhenDemoted = async (cluster: LocalCluster, node: LocalNode): Promise<void> => {
+  // The switchover closes this connection too.
+  const ask = (...command: [string, ...string[]]): Promise<string> =>
+    cluster.command(node, ...command).then(String, () => '')
+  for (let polls = 0; polls < 1000; polls++, await sleep(2))
+    if ((await ask('ROLE')).startsWith('slave') && (await ask('CLIENT', 'UNPAUSE'))) return
 }

@@ -5,7 +5,7 @@ import { SimulatedProcess } from '../../clusters/simulated/node/process.js'
 import { Simulator } from '../../clusters/simulated/simulator.js'
 import { startSimulated } from '../../clusters/simulated/start.js'
 import { plain, show } from './checks/compare.js'
-import { configOf, slowLinks } from './circumstances.js'
+import { configOf, slowLinks, unpauseWhenDemoted } from './circumstances.js'
 import { circumstancesOf, compile, type Draw } from './draw.js'
 import type { Perform } from './execute.js'
 import { type SwitchOver, switchOver } from './operator.js'
@@ -66,6 +66,11 @@ export const startSimulation = async (
     const cluster = await startSimulated(harness, clusterOptions(drawn.mode, hasHooks, configOf(circumstances)))
     const place = await cluster.place('clients')
     await slowLinks(circumstances, cluster, place)
+    const { master } = cluster
+    // A script that hides the refusal would reject, as documented.
+    const unpausesEarly =
+      drawn.seed % 2 === 0 &&
+      !/careless|pcall/.test(inspect([circumstances, program], { depth: 6, maxArrayLength: null }))
     let reference: LocalCluster | undefined
     const comparison = new Comparison({
       cluster,
@@ -79,7 +84,11 @@ export const startSimulation = async (
       },
       version,
       compile: () => program,
-      switchOver: switchOverBeside(harness),
+      switchOver: (address, reach) =>
+        switchOverBeside(harness)(address, (moment) => {
+          reach(moment)
+          if (moment === 'promoted' && unpausesEarly) void unpauseWhenDemoted(cluster, master)
+        }),
       perform: noting(note),
       // The simulator ends an interrupted run, and a real signal must not call into a simulated process.
       signal: new AbortController().signal,

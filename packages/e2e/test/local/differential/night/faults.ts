@@ -10,7 +10,6 @@ export interface Fault extends Omit<Defect, 'class'> {
   /** It needs circumstances that only a simulated seed draws. */
   readonly isSimulated?: boolean
   readonly hasHooks?: boolean
-  readonly jobs?: number
   readonly mode?: Mode
   /** Only the seeds that run through this kind of switch or fault are tried. */
   readonly through?: Kind

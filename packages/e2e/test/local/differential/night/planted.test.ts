@@ -20,12 +20,9 @@ const batchesFor = ({ through, mode = 'default', isSimulated }: Fault): readonly
   return Array.from({ length: seeds.length / 30 }, (_, index) => seeds.slice(30 * index, 30 * index + 30).join())
 }
 
-const argsFor = (
-  { mode = 'default', isSimulated, hasHooks, jobs, through }: Fault,
-  seeds: string,
-): readonly string[] => [
+const argsFor = ({ mode = 'default', isSimulated, hasHooks, through }: Fault, seeds: string): readonly string[] => [
   ...['--seeds', seeds, '--mode', mode, '--no-shrink'],
-  ...(isSimulated ? ['--simulate'] : ['--jobs', String(jobs ?? (through ? 10 : 20))]),
+  ...(isSimulated ? ['--simulate'] : ['--jobs', String(through ? 10 : 20)]),
   ...(hasHooks ? ['--hooks'] : []),
 ]
 
