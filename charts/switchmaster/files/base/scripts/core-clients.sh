@@ -12,9 +12,11 @@ drain_clients() {
   # Another failover may promote the node at any time.
   { sleep 0.07 && is_demoted; } || return 1
   case $REPLY in *_read_only:0*) due="$due|own" ;; esac
-  if list_clients; then kill_commands "$due"; else printf 'CLIENT KILL TYPE %s\n' normal pubsub; fi | pipe_to_old_master
-  read_clock && began=$REPLY
-  while list_clients && has_own_clients && is_before $((began + 900)); do sleep 0.03; done
+  # The node does not replicate while it is paused, so one request ends the grace period. The second unpause reports a refusal.
+  {
+    if list_clients; then kill_commands "$due"; else printf 'CLIENT KILL TYPE %s\n' normal pubsub; fi
+    echo 'CLIENT UNPAUSE'
+  } | pipe_to_old_master
   unpause
   read_clock && began=$REPLY
   while [ "$due" != '[a-z]' ]; do
@@ -24,7 +26,7 @@ drain_clients() {
     is_before $((began + 5000)) || due="$due|own"
     is_before $((began + 15000)) || due='[a-z]'
     { list_clients && [ "$clients${handovers:-0}" != 0 ] && is_demoted && kill_kinds "$due"; } || return 0
-    [ "$handovers" = 0 ] || has_own_clients ||
+    [ "$handovers" = 0 ] || [ "$clients" != "${clients#*own}" ] ||
       expect_ok 'tell the subscribers that the publishers are gone' ask_twice ask_old_master PUBLISH "$channel" ''
     sleep 0.1
   done
@@ -51,8 +53,6 @@ list_clients() {
     }') || { [ -z "$REPLY" ] || log_once "WARNING: could not list the old master's clients: $REPLY" >&2; return 1; }
   cutoff=${REPLY%%:*} clients=${REPLY#*:}
 }
-
-has_own_clients() { [ "$clients" != "${clients#*own}" ]; }
 
 # kill_commands PATTERN: prints the commands that close the connections of these kinds.
 kill_commands() {

@@ -44,8 +44,6 @@ export const drainClients = async (ask: (command: string) => Promise<unknown>): 
   if (!(await sleep(70).then(isReplica))) return
   await list()
   await kill([...all('idle'), ...all('paused')])
-  const deadline = performance.now() + 900
-  for (await list(); all('own').length > 0 && performance.now() < deadline; await list()) await sleep(30)
   await ask('CLIENT UNPAUSE')
 
   const unpausedAt = performance.now()

@@ -84,14 +84,6 @@ class HookRun {
     return (await this.#ask(this.#context.oldMaster, `CLIENT PAUSE ${this.#context.pauseMs} WRITE`)).length > 0
   }
 
-  async pauseEarly(): Promise<void> {
-    await this.pause()
-    const { cluster, oldMaster } = this.#context
-    const unpause = async (node: ClusterNode): Promise<unknown> =>
-      (await this.#info(node)).get('role') === 'slave' && this.#ask(node, 'CLIENT UNPAUSE')
-    await Promise.all(cluster.nodes.filter((node) => node !== oldMaster).map(unpause))
-  }
-
   async lead(): Promise<void> {
     const { oldMaster, newMaster } = this.#context
     const view = await this.#readView()
@@ -264,7 +256,7 @@ export const modelHooks = (cluster: LocalCluster, downAfterMs: number, random: R
       const [oldMaster, newMaster] = [serverAt(cluster, oldPort), serverAt(cluster, newPort)]
       return new HookRun({ cluster, random, pauseMs, sentinel, oldMaster, newMaster })
     }
-    if (event.channel === '+elected-leader') void run(words[3], words[3]).pauseEarly()
+    if (event.channel === '+elected-leader') void run(words[3], words[3]).pause()
     if (event.channel === '+selected-slave') void run(words[7], words[3]).lead()
     if (event.channel === '+switch-master') void sleep(FOLLOW_UP_MS).then(() => run(words[2], words[4]).followUp())
   })

@@ -109,8 +109,6 @@ pause_early() {
     '') log "no early pause: $old_master does not reply" ;;
     *) log "WARNING: $old_master refused CLIENT PAUSE, so it may lose writes: $reply" ;;
   esac
-  # The previous failover may still keep a candidate paused, which must apply its backlog before the promotion.
-  for old_master in $(echo "$conf_lines" | awk '$1 == "known-replica" { print $2 ":" $3 }'); do is_demoted && unpause & done
 }
 
 # keep_pause_ready: runs until the sentinel exits. Starting redis-cli with TLS can take longer than Sentinel takes to promote, so this
@@ -185,7 +183,7 @@ handle() {
     +elected-leader/5)
       MASTER_NAME=$3 old_master=$4:$5
       set_up
-      (pause_early; wait)
+      pause_early
       ;;
     +selected-slave/9)
       MASTER_NAME=$7 old_master=$8:$9 new_master=$4:$5
