@@ -1,6 +1,6 @@
 # shellcheck shell=sh
 # Disconnects the clients of a replaced master, and ends its pause. core-failover.sh loads this file.
-# The client's switchover/disconnect.ts has the same logic, and explains the kinds of connection and the time limits.
+# The client's switchover/disconnect.ts explains the kinds of connection and the time limits. Only it prolongs the pause for slow clients.
 
 # disconnect_clients: makes the clients of a replaced master look for the new one. Sentinel does this only for a server that
 # it demotes itself, and a client that treats READONLY like any other error would stay for ever.
@@ -14,7 +14,8 @@ drain_clients() {
   case $REPLY in *_read_only:0*) due="$due|own" ;; esac
   # The node does not replicate while it is paused, so one request ends the grace period. The second unpause reports a refusal.
   {
-    if list_clients; then kill_commands "$due"; else printf 'CLIENT KILL TYPE %s\n' normal pubsub; fi
+    list_clients || { log 'closing all client connections, because they cannot be listed' >&2; printf 'CLIENT KILL TYPE %s\n' normal pubsub; }
+    kill_commands "$due"
     echo 'CLIENT UNPAUSE'
   } | pipe_to_old_master
   unpause

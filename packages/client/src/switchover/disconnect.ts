@@ -1,4 +1,4 @@
-// Disconnects the clients of a replaced master, and ends its pause. core-clients.sh has the same logic.
+// Disconnects the clients of a replaced master, and ends its pause. core-clients.sh does the same, but without `LEAVE_MS.own`.
 import type { Clock } from '../base/clock.js'
 import { sleep } from '../base/sleep.js'
 import { isLabeled } from '../connection/label.js'
