@@ -15,6 +15,8 @@ export interface Scenario {
   readonly lagMs?: number
   /** Whether a replica is on the master's side of the partition. */
   readonly keepsReplica?: boolean
+  /** Whether each client gets its own cluster. Clients that reconnect together compete for the processor, which distorts a short downtime. */
+  readonly separateClusters?: boolean
   /** The usual duration of a run. */
   readonly seconds: number
 }
@@ -62,9 +64,17 @@ const SCENARIOS = {
     title: 'Planned failover, scripts',
     minReplicas: true,
     scripts: true,
-    seconds: 16,
+    separateClusters: true,
+    seconds: 6,
   },
-  'kill-scripts': { fault: 'kill', title: 'Master killed, scripts', minReplicas: true, scripts: true, seconds: 16 },
+  'kill-scripts': {
+    fault: 'kill',
+    title: 'Master killed, scripts',
+    minReplicas: true,
+    scripts: true,
+    separateClusters: true,
+    seconds: 6,
+  },
   'kill-supervisor-scripts': {
     fault: 'kill',
     title: 'Master and supervisor killed, scripts',

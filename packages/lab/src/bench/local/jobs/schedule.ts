@@ -77,6 +77,8 @@ export const schedule = ({ kinds, clients, runs, rounds: ownRounds, failovers, r
       const repeatsItself = (rounds !== undefined && kind !== 'throughput') || kind === 'soak'
       if (order.length === 0 || (repeatsItself && run > 0)) return []
       if (kind === 'soak') return [{ kind, clients: order, run, failovers }]
+      if (isFaultKind(kind) && scenarioOf(kind).separateClusters)
+        return order.map((client) => ({ kind, clients: [client], run }))
       if (rounds === undefined) return [{ kind, clients: order, run }]
       if (repeatsItself) return [{ kind, clients: order, run, rounds: rounds * runs }]
       return [{ kind, clients: order, run, rounds, ...(rows && { rows }), ...(peers && { peers }) }]

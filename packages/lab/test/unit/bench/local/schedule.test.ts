@@ -31,6 +31,10 @@ describe('the schedule', () => {
     ])
   })
 
+  it('gives each client its own cluster where reconnecting is much of the downtime', () => {
+    expect(schedule(plan('planned-scripts')).map(({ clients }) => clients)).toEqual(CLIENTS.map((name) => [name]))
+  })
+
   it('measures run by run, not kind by kind', () => {
     const jobs = schedule(plan('kill', { kinds: ['planned', 'kill'], clients: ['ioredis'], runs: 2 }))
     expect(jobs.map(({ kind }) => kind)).toEqual(['planned', 'kill', 'planned', 'kill'])
