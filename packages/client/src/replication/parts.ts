@@ -13,8 +13,6 @@ export interface MasterState {
   readonly replicas: readonly Address[]
   readonly facts: { readonly sightings: Sightings }
   readonly switchedAt: number
-  /** Whether the last failover was planned. */
-  readonly oldMasterAnswers: boolean
   readonly isMasterSuspected: boolean
   readonly isFailingOver: boolean
   mayHaveFailedOver(at: number): boolean

@@ -10,7 +10,7 @@ const POLL_MS = 500
 /** A replica that has loaded its data acknowledges within a second, and the master recounts once a second. */
 const GRACE_MS = 2500
 
-/** After a failover, the sentinels take up to about 20 s to point the old master at the new one. */
+/** After a failover, the sentinels take up to about 20 s to point the other nodes at the new master. */
 const REJOIN_MS = 30_000
 
 /** A resync that is seen after a longer break is another one, with a time limit of its own. */
@@ -20,18 +20,18 @@ export interface Replication {
   /** The replicas that the master lists; none if the user may not call INFO. */
   readonly connected: readonly ConnectedReplica[]
   readonly known: readonly KnownReplica[]
-  /** The time since a planned failover has made this node the master. */
-  readonly plannedMs: number
+  /** The time since a failover has made this node the master. */
+  readonly sinceFailoverMs: number
 }
 
 /** Whether a live replica is on its way back to the master. */
-export const isResyncing = ({ connected, known, plannedMs }: Replication): boolean => {
+export const isResyncing = ({ connected, known, sinceFailoverMs }: Replication): boolean => {
   const isUp = ({ address }: ConnectedReplica): boolean =>
     // A backup tool such as `redis-cli --rdb` is listed with port 0.
     address.port !== 0 && !known.some(({ announced, isDown }) => isDown && sameAddress(announced, address))
   // A replica that is still loading what it has received is online, and has acknowledged nothing.
   if (connected.some((replica) => isUp(replica) && !(replica.isOnline && replica.offset > 0))) return true
-  return plannedMs < REJOIN_MS && known.filter(({ isDown }) => !isDown).length > connected.length
+  return sinceFailoverMs < REJOIN_MS && known.filter(({ isDown }) => !isDown).length > connected.length
 }
 
 /** Tells the clients of one master whether writes that lack replicas should wait for a full resync. */
@@ -81,8 +81,7 @@ export class Resync {
     this.#isAsking = false
     this.#askedAt = now
     const connected = connectedReplicas(parseInfo(inspection?.replies[0]))
-    const plannedMs = state.oldMasterAnswers ? now - state.switchedAt : Number.POSITIVE_INFINITY
-    if (!isResyncing({ connected, known: this.#known.at(now), plannedMs })) return
+    if (!isResyncing({ connected, known: this.#known.at(now), sinceFailoverMs: now - state.switchedAt })) return
     if (now - this.#lastSeenAt > SAME_RESYNC_MS || this.#firstSeenAt < state.switchedAt) this.#firstSeenAt = now
     this.#lastSeenAt = now
   }

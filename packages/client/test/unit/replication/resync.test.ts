@@ -16,6 +16,6 @@ it.each([
   ['the old master has not rejoined yet', [], known(false), 9000, true],
   ['the old master has died since', [], known(true), 9000, false],
   ['the old master does not rejoin', [], known(false), 30_000, false],
-])('%s', (_, connected, replicas, plannedMs, expected) => {
-  expect(isResyncing({ connected, known: replicas, plannedMs })).toBe(expected)
+])('%s', (_, connected, replicas, sinceFailoverMs, expected) => {
+  expect(isResyncing({ connected, known: replicas, sinceFailoverMs })).toBe(expected)
 })

@@ -33,6 +33,22 @@ it('a durable write keeps waiting for a long resync through a reconnect', () => 
   expect(withClient({}, { durable: true }, body)).toBe(2)
 })
 
+it.each([
+  ['waits for a live replica that follows late', 'heal()', 2],
+  ['is rejected once no replica is left', 'await cluster.kill(replicas[1])', 'NOREPLICAS'],
+])('after a crash, a write %s', (_, then, expected) => {
+  const body = `
+    await cluster.command(replicas[0], 'CONFIG', 'SET', 'replica-priority', 1)
+    const heal = await cluster.isolate(replicas[0], { from: replicas[1] })
+    await cluster.kill(master)
+    await sleep(500)
+    const reply = redis.incr('n').catch(({ message }) => message.split(' ')[0])
+    await sleep(8000)
+    ${then}
+    return Promise.race([reply, sleep(10_000)])`
+  expect(withClient({ downAfterMs: 2500, config: { 'min-replicas-to-write': '1' } }, {}, body)).toBe(expected)
+})
+
 it("one replica confirms a process's first durable write long after a restart of the master", () => {
   const body = `
     await cluster.kill(master)
