@@ -22,6 +22,9 @@ Compares Redis clients on a local Redis Sentinel cluster.
   --json FILE     also write the results of every run to this file
 `
 
+/** The scenario `full-size` needs 12 GB of memory, so it runs only on request. */
+const DEFAULT_KINDS = KINDS.filter((kind) => kind !== 'full-size')
+
 /** What to measure, and where to keep it. */
 export interface BenchOptions extends CommonOptions<Kind>, Plan {}
 
@@ -39,9 +42,9 @@ export const readOptions = (args: readonly string[]): BenchOptions | undefined =
     },
   })
   if (values.help) return undefined
-  const only = values.only ?? (values.row || values.peer ? ['throughput'] : undefined)
+  const only = values.only ?? (values.row || values.peer ? ['throughput'] : DEFAULT_KINDS)
   return {
-    ...readCommonOptions({ ...values, ...(only && { only }) }, KINDS, SETS),
+    ...readCommonOptions({ ...values, only }, KINDS, SETS),
     ...(values.rounds !== undefined && { rounds: wholeNumber('rounds', values.rounds) }),
     ...(values.row && { rows: values.row.map((name) => rowCalled(name).name) }),
     ...(values.peer && { peers: values.peer.map(peerCalled) }),

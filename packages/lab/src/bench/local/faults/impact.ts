@@ -34,7 +34,10 @@ export const longestGapBetween = ({ ops }: History, startedAt: number, stoppedAt
 }
 
 /** What a fault cost a client, by the last part of each metric's name. */
-export const impactOf = (fault: Fault, observation: Observation): Readonly<Record<string, number | null>> => {
+export const impactOf = (
+  fault: Fault | undefined,
+  observation: Observation,
+): Readonly<Record<string, number | null>> => {
   const { history, account, faultAt, promotedAt } = observation
   const { lost, uncertain } = account
   const kept = keptIn(observation)

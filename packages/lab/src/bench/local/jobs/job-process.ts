@@ -8,6 +8,7 @@ import { measureHeldWrites } from '../faults/held-writes.js'
 import { measureFault } from '../faults/measure-fault.js'
 import { measureMessageDelay } from '../faults/message-delay.js'
 import { isFaultKind } from '../faults/scenarios.js'
+import { measureFullSize } from '../full-size/full-size.js'
 import { measureFleet } from '../overhead/fleet.js'
 import { measureLossCost } from '../overhead/loss-cost.js'
 import { measureReads } from '../replica-reads/read-throughput.js'
@@ -80,6 +81,8 @@ const perform = async ({
       return { samples: [], table: await measureCachedService(rounds) }
     case 'import':
       return measureImports(adapters, rounds)
+    case 'full-size':
+      return { samples: await measureFullSize(adapters, signal) }
     case 'soak':
       return measureSoak(adapters, failovers, signal)
     default:

@@ -27,6 +27,7 @@ const OTHER_KINDS = [
   'import',
   'memory',
   'soak',
+  'full-size',
 ] as const
 export type Kind = FaultKind | (typeof OTHER_KINDS)[number]
 

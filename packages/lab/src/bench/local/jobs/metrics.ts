@@ -2,6 +2,7 @@ import { DOWN_AFTER_MS } from '../../../recommended.js'
 import type { Benchmark, Goal, Metric } from '../../benchmark.js'
 import { HELD } from '../faults/held-writes.js'
 import { FAULT_KINDS, scenarioOf } from '../faults/scenarios.js'
+import { SIZED_SCENARIOS } from '../full-size/full-size.js'
 import { READERS, READS } from '../replica-reads/read-throughput.js'
 import { MAX_LAG_MS, REPLICATION_DELAYS_MS } from '../replica-reads/staleness.js'
 import { CROWD } from '../sentinels/connections.js'
@@ -14,7 +15,7 @@ const NONE: Goal = { worst: 0 }
 const WITHIN_LEASE: Goal = { worst: 300 }
 const AFTER_PROMOTION: Goal = { median: 10, worst: 50 }
 
-/** What `impactOf` reports. A scenario has only those that apply to its fault. */
+/** What a fault costs. A scenario has only those that apply to its fault. */
 const IMPACTS: readonly Metric[] = [
   { name: 'lost', title: 'acknowledged writes lost', unit: 'count' },
   { name: 'span', title: 'time from the first to the last acknowledgement of a lost write', unit: 'ms' },
@@ -22,6 +23,7 @@ const IMPACTS: readonly Metric[] = [
   { name: 'errors', title: 'rejected writes', unit: 'count' },
   { name: 'downtime', title: 'longest time without an acknowledged write that was kept', unit: 'ms' },
   { name: 'gap', title: 'longest time without an acknowledged write', unit: 'ms' },
+  { name: 'recovery', title: 'time until there are three complete copies', unit: 'ms' },
   { name: 'rate', title: 'writes in the second before the fault', unit: 'count' },
   { name: 'first-ack', title: 'time from the promotion to the first write acknowledged by the new master', unit: 'ms' },
   { name: 'uncertain', title: 'uncertain writes', unit: 'count' },
@@ -38,6 +40,9 @@ const SCRIPT_GOALS: Readonly<Record<string, Goal>> = {
   'kill-supervisor-scripts-downtime': { median: DOWN_AFTER_MS + 600 },
   'leader-killed-scripts-lost': NONE,
   'leader-killed-scripts-downtime': { worst: 18_000 },
+  'crash-2000mb-downtime': { median: 1_500 },
+  'rolling-restart-2000mb-lost': NONE,
+  'rolling-restart-2000mb-errors': NONE,
 }
 
 const FAULT_GOALS: Readonly<Record<string, Goal>> = {
@@ -61,14 +66,16 @@ const FAULT_GOALS: Readonly<Record<string, Goal>> = {
   'partition-long-min-replicas-span': WITHIN_LEASE,
 }
 
+const metricsOfFault = (fault: string, title: string): readonly Metric[] =>
+  IMPACTS.map((impact): Metric => {
+    const name = `${fault}-${impact.name}`
+    const goal = FAULT_GOALS[name]
+    return { ...impact, name, title: `${title}: ${impact.title}`, ...(goal && { goal }) }
+  })
+
 const METRICS: readonly Metric[] = [
-  ...FAULT_KINDS.flatMap((kind) =>
-    IMPACTS.map((impact): Metric => {
-      const name = `${kind}-${impact.name}`
-      const goal = FAULT_GOALS[name]
-      return { ...impact, name, title: `${scenarioOf(kind).title}: ${impact.title}`, ...(goal && { goal }) }
-    }),
-  ),
+  ...FAULT_KINDS.flatMap((kind) => metricsOfFault(kind, scenarioOf(kind).title)),
+  ...SIZED_SCENARIOS.flatMap(({ name, fault, size }) => metricsOfFault(name, `${fault.title}, ${size.label}`)),
   {
     name: 'messages-delay',
     title: 'Planned failover, scripts: longest delay of a message',

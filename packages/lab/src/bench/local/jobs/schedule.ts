@@ -1,5 +1,5 @@
 import { isFaultKind, scenarioOf } from '../faults/scenarios.js'
-import { FENCED, OURS, PACKAGES, READS_FROM_REPLICAS } from '../setup/clients.js'
+import { DURABLE, FENCED, OURS, PACKAGES, READS_FROM_REPLICAS, TUNED } from '../setup/clients.js'
 import { type Selection, selectedRows } from '../speed/throughput-rows.js'
 import type { Job, Kind } from './job.js'
 
@@ -59,6 +59,8 @@ const participants = (kind: Kind, clients: readonly string[]): readonly string[]
       return clients.filter((name) => READS_FROM_REPLICAS.includes(name))
     case 'import':
       return clients.filter((name) => name in PACKAGES)
+    case 'full-size':
+      return clients.filter((name) => [OURS, DURABLE, TUNED].includes(name))
     case 'frozen-sentinel':
     case 'connections':
     case 'soak':
@@ -133,6 +135,8 @@ const secondsFor = (job: Job): number => {
       return 1 + rounds
     case 'soak':
       return 10 + 3 * failovers
+    case 'full-size':
+      return 540
     default:
       return kind satisfies never
   }

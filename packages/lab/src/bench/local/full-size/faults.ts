@@ -1,0 +1,80 @@
+import { setTimeout as sleep } from 'node:timers/promises'
+import { type ClusterNode, type LocalCluster, published } from '@switchmaster/e2e'
+import { until } from '@switchmaster/e2e/internal'
+
+export interface SizedFault {
+  readonly title: string
+  /** Runs before the clock starts. */
+  readonly prepare?: (cluster: LocalCluster) => Promise<void>
+  /** Resolves when the cluster has three complete copies again. */
+  readonly run: (cluster: LocalCluster, signal: AbortSignal) => Promise<void>
+}
+
+const RECOVERY_TIMEOUT_MS = 600_000
+
+const untilInfo = (cluster: LocalCluster, node: ClusterNode, pattern: RegExp, signal?: AbortSignal): Promise<unknown> =>
+  until(async () => pattern.test(String(await cluster.command(node, 'INFO').catch(() => ''))) || undefined, {
+    timeoutMs: RECOVERY_TIMEOUT_MS,
+    everyMs: 100,
+    what: `${node.name} to show ${pattern}`,
+    signal,
+  })
+
+/** Waits until these nodes have their data in memory and in the AOF, and the cluster is healthy. */
+export const untilComplete = async (
+  cluster: LocalCluster,
+  nodes: readonly ClusterNode[],
+  signal: AbortSignal,
+): Promise<void> => {
+  const complete = /\nloading:0.*aof_rewrite_in_progress:0\s+aof_rewrite_scheduled:0.*(role:master|link_status:up)/s
+  for (const node of nodes) await untilInfo(cluster, node, complete, signal)
+  await cluster.waitHealthy({ timeoutMs: RECOVERY_TIMEOUT_MS, signal })
+}
+
+export const SIZED_FAULTS: Readonly<Record<string, SizedFault>> = {
+  planned: {
+    title: 'Planned failover',
+    async run(cluster, signal) {
+      const { master } = cluster
+      const since = performance.now()
+      await cluster.failover()
+      await cluster.events.waitFor(published('+switch-master'), { since, signal })
+      await untilInfo(cluster, master, /role:slave/, signal)
+      await untilComplete(cluster, cluster.nodes, signal)
+    },
+  },
+  crash: {
+    title: 'Crash during a snapshot',
+    async prepare(cluster) {
+      await cluster.command(cluster.master, 'BGSAVE', 'SCHEDULE')
+      await untilInfo(cluster, cluster.master, /rdb_bgsave_in_progress:1/)
+      // The writes that the fork has held up are no part of the crash.
+      await sleep(200)
+    },
+    async run(cluster, signal) {
+      const { master } = cluster
+      await cluster.kill(master)
+      await cluster.start(master)
+      await untilComplete(cluster, [master], signal)
+    },
+  },
+  'rolling-restart': {
+    title: 'Rolling restart',
+    async run(cluster, signal) {
+      for (const node of [...cluster.replicas, cluster.master]) {
+        await cluster.stop(node)
+        await cluster.start(node)
+        await untilComplete(cluster, [node], signal)
+      }
+    },
+  },
+  'power-loss': {
+    title: 'Power loss',
+    async run(cluster, signal) {
+      const servers = [...cluster.sentinels, ...cluster.nodes]
+      await Promise.all(servers.map((server) => cluster.killWithScripts(server)))
+      await Promise.all(servers.map((server) => cluster.start(server)))
+      await untilComplete(cluster, cluster.nodes, signal)
+    },
+  },
+}
