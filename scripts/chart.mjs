@@ -1,8 +1,11 @@
-import { renameSync, rmSync } from 'node:fs'
+import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { build, setUp, toolchain, workspace } from './setup/index.mjs'
 import { root } from './setup/paths.mjs'
 import { runQuietly } from './setup/shell.mjs'
+import { DERIVED_CONFS, withSharedSettings } from './shared-settings.mjs'
+
+for (const file of DERIVED_CONFS) writeFileSync(file, withSharedSettings(readFileSync(file, 'utf8')))
 
 // Regenerates charts/switchmaster. The old folder stays if the generator fails.
 const env = setUp(toolchain, workspace, build)
@@ -18,4 +21,4 @@ const { copyScripts, shippedScripts } = await import('../packages/e2e/dist/clust
 const scripts = join(root, 'examples/compose/scripts')
 rmSync(scripts, { recursive: true, force: true })
 await copyScripts(shippedScripts(), scripts)
-console.log('Wrote charts/switchmaster and examples/compose/scripts.')
+console.log('Wrote the shared settings, charts/switchmaster and examples/compose/scripts.')

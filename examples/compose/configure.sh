@@ -63,8 +63,6 @@ hook() {
 print_inputs() {
   if [ "$kind" = sentinel ]; then
     hook
-    # Redis 6.2 lacks this setting.
-    case $version in *' v=6.'*) ;; *) echo 'sentinel master-reboot-down-after-period mymaster 10000' ;; esac
     printf '%s\n' "$template" "sentinel auth-pass mymaster $password" "requirepass $sentinel_password"
   else
     printf '%s\n' "$template" "requirepass $password" "masterauth $password"

@@ -2,6 +2,7 @@ import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { root } from '../setup/paths.mjs'
+import { DERIVED_CONFS, withSharedSettings } from '../shared-settings.mjs'
 
 const read = (file) => readFileSync(join(root, file), 'utf8')
 
@@ -28,4 +29,11 @@ it('every command that doctor or the manual recommends sets the value that the m
   )
   expect(recommended.length).toBeGreaterThan(8)
   expect(recommended.filter(({ name, value }) => value !== installed.get(name))).toEqual([])
+})
+
+it.each(DERIVED_CONFS)('%s has the sections of the manifests; npm run chart writes them', (file) => {
+  const text = readFileSync(file, 'utf8')
+  const edited = text.replace('repl-timeout 20', 'repl-timeout 21')
+  expect(edited).not.toBe(text)
+  expect(withSharedSettings(edited)).toBe(text)
 })

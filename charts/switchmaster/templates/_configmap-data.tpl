@@ -32,7 +32,9 @@ core-data.sh: {{ .Files.Get "files/base/scripts/core-data.sh" | toJson }}
 core-discovery.sh: {{ .Files.Get "files/base/scripts/core-discovery.sh" | toJson }}
 core-clients.sh: {{ .Files.Get "files/base/scripts/core-clients.sh" | toJson }}
 core-failover.sh: {{ .Files.Get "files/base/scripts/core-failover.sh" | toJson }}
+core-memory.sh: {{ .Files.Get "files/base/scripts/core-memory.sh" | toJson }}
 core-persistence.sh: {{ .Files.Get "files/base/scripts/core-persistence.sh" | toJson }}
+core-process.sh: {{ .Files.Get "files/base/scripts/core-process.sh" | toJson }}
 core-startup.sh: {{ .Files.Get "files/base/scripts/core-startup.sh" | toJson }}
 core-switchover.sh: {{ .Files.Get "files/base/scripts/core-switchover.sh" | toJson }}
 core.sh: {{ .Files.Get "files/base/scripts/core.sh" | toJson }}

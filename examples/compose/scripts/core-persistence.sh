@@ -89,6 +89,23 @@ rdb_time() {
     }'
 }
 
+# remove_temporary_files: a process that is killed during a snapshot, a resync or a rewrite leaves a file as large as the data.
+remove_temporary_files() {
+  local file name pid
+  for file in "$data_folder"/temp-*; do
+    name=${file##*/} && pid=${name%.*} && pid=${pid##*[-.]}
+    case $name in "$data_rdb" | "$data_aof") continue ;; esac
+    printf '%s\n' "$name" | grep -qxE 'temp-([0-9]+\.)?[0-9]+\.rdb|temp-rewriteaof-(bg-)?[0-9]+\.aof' || continue
+    # Another server may share the folder.
+    # shellcheck disable=SC3013 # dash and BusyBox have -ef
+    [ ! "/proc/$pid/cwd" -ef "$data_folder" ] || continue
+    [ ! -s "$file" ] || log "discarding $name, which an earlier server did not finish"
+    # On Redis 6.2, the next start also needs this file to see that the AOF is incomplete.
+    case $data_incomplete/$name in yes/*.aof) true >"$file" && is_redis_6 && continue ;; esac
+    rm -f "$file"
+  done
+}
+
 # --- Changes of appendonly ---
 # Redis loads only the AOF if appendonly is on, and only the snapshot if it is off, even if that file is missing or outdated. The state
 # file "source" shows such a change. It names the file in which the server kept its data, and then identifies the unused one.
@@ -146,6 +163,7 @@ convert_persistence() {
     data_incomplete=yes
     log 'the previous server ended before its AOF was complete, so the files lack its last writes'
   fi
+  remove_temporary_files
   if needs_conversion "$loaded" "$other" "$recorded"; then
     read_saved_time "$other"
     run_conversion "$other" "$loaded" || return 1

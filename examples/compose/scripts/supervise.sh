@@ -16,6 +16,7 @@ LOG_NAME=supervisor
 . "$SCRIPTS/core-startup.sh"
 . "$SCRIPTS/core-switchover.sh"
 . "$SCRIPTS/supervise-conf.sh"
+. "$SCRIPTS/supervise-memory.sh"
 . "$SCRIPTS/supervise-role.sh"
 . "$SCRIPTS/supervise-checks.sh"
 
@@ -157,8 +158,7 @@ stop_server() {
   track_source_before_stop
   # The final snapshot can outlast the service manager's patience.
   restore_conf
-  kill "$server_pid" 2>/dev/null
-  await_server_exit
+  shut_down_server
   ! restore_conf || rm -f "$STATE_DIR/stopping"
 }
 
@@ -188,20 +188,19 @@ prepare_start
 
 # The file may not have taken the role, as on a full disk.
 configured_master
-set -- --daemonize no
+# shellcheck disable=SC2046 # a directive with several arguments
+set -- --daemonize no --$(replica_buffer_limit)
 if [ "$REPLY" != "$role_master" ] && [ -n "$role_master" ]; then
   set -- "$@" --replicaof "${role_master%:*}" "${role_master##*:}"
 elif [ "$REPLY" != "$role_master" ]; then
   log "WARNING: starting as a replica of $REPLY instead, because that replicaof line cannot be removed"
 fi
 start_server "$CONF" "$@"
-trap 'server_stopping=yes' TERM INT
 while sleep_while_running 1; do true >"$STATE_DIR/alive"; done 2>/dev/null &
 check_until_ok 3 access &
 check_until_ok 30 membership &
 case $role_verdict/$data_persistence in inherit\ * | follow\ */none) replace_absent_master "$role_master" & ;; esac
-[ -n "$server_stopping" ] || wait "$server_pid"
-server_exit_code=$?
+await_exit_or_signal
 
 load_conf "$CONF"
 configured_master

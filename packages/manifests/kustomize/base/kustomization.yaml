@@ -33,7 +33,9 @@ configMapGenerator:
       - scripts/core-discovery.sh
       - scripts/core-clients.sh
       - scripts/core-failover.sh
+      - scripts/core-memory.sh
       - scripts/core-persistence.sh
+      - scripts/core-process.sh
       - scripts/core-startup.sh
       - scripts/core-switchover.sh
       - scripts/core.sh

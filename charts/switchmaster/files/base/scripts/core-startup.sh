@@ -1,6 +1,8 @@
 # shellcheck shell=sh
-# Starts a Redis node safely: decides its role, requests a failover if it must not return as master, and runs the server.
+# Starts a Redis node safely: decides its role, and requests a failover if it must not return as master.
 # Needs core-discovery.sh and core-data.sh.
+
+. "$SCRIPTS/core-process.sh"
 
 # How long a named master gives the sentinels to promote a peer that kept running.
 startup_yield_seconds=0
@@ -10,8 +12,6 @@ startup_await_seconds=0
 startup_named_since=0 startup_away_since=0
 # When this node may request another failover.
 startup_ask_again_at=''
-# The server's process, its exit code, and whether a signal has asked it to stop.
-server_pid='' server_exit_code=0 server_stopping=''
 
 # --- The decision ---
 
@@ -218,6 +218,7 @@ request_failover() {
 # report_crash: requests a failover if the server that has just exited was the master of a running replica. Clients are waiting, so
 # this skips the survey that a start needs.
 report_crash() {
+  kill_server_children
   log "the server exited with code $server_exit_code"
   read_saved_time "${data_persistence:-}"
   request_when_safe 1
@@ -367,38 +368,3 @@ delay_next_request() {
   startup_ask_again_at=$(($(date +%s) + $1))
   { echo "$startup_ask_again_at" >"$RUN_DIR/ask-again-at"; } 2>/dev/null || :
 }
-
-# --- Running the server ---
-# The server is a child of this shell, which is therefore the first to know of a crash. A restart from outside takes a second or two,
-# and up to five minutes after repeated crashes.
-
-# start_server CONF-FILE [OPTION...]: sets server_pid, and passes SIGTERM and SIGINT on to the server.
-start_server() {
-  local conf="$1"
-  shift
-  # INFO shows the path as it is spelled here, and doctor recognizes a supervised server by the prefix.
-  case $conf in /*) conf=/./.$conf ;; *) conf=/./.$PWD/$conf ;; esac
-  server_pid='' server_stopping=''
-  trap 'server_stopping=yes; kill $server_pid 2>/dev/null' TERM INT
-  # shellcheck disable=SC2086 # one word or none
-  $ENTRYPOINT "$SERVER" "$conf" "$@" &
-  server_pid=$!
-  [ -z "$server_stopping" ] || kill "$server_pid"
-}
-
-# await_server_exit: sets server_exit_code. A signal interrupts wait while the server is still shutting down, hence the loop.
-await_server_exit() {
-  while :; do
-    wait "$server_pid"
-    server_exit_code=$?
-    kill -0 "$server_pid" 2>/dev/null || break
-  done
-}
-
-# sleep_while_running SECONDS: fails once the server has exited.
-sleep_while_running() {
-  local seconds=0
-  while [ "$((seconds += 1))" -le "$1" ]; do sleep 1 && kill -0 "$server_pid" 2>/dev/null || return 1; done
-}
-
-server_has_crashed() { [ "$server_exit_code" != 0 ] && [ -z "$server_stopping" ]; }

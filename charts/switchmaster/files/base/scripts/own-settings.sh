@@ -1,16 +1,6 @@
 # shellcheck shell=sh
 # Combines the user's redis.conf, from the ConfigMap redis-config, with the manifests' defaults.conf, and checks it.
 
-# The awk function parse(LINE) sets `setting` and `first`, its first argument, ignoring case, quotes and white space as the server does.
-PARSE_SETTING='
-  function parse(line, word) {
-    gsub(/["\047]/, "", line)
-    gsub(/[\r\v\f]/, " ", line)
-    split(tolower(line), word, " ")
-    setting = word[1]
-    first = (word[2] == "") ? "\"\"" : word[2]
-  }'
-
 # This file exists while the pod uses an earlier redis.conf instead of the mounted one.
 FALLBACK_CONF=$RUN_DIR/fallback.conf
 # The last redis.conf with which a server of this pod has loaded its data.

@@ -98,6 +98,17 @@ expect_ok() {
 # shellcheck disable=SC2016,SC2034 # awk's variables, for the other scripts
 READ_INFO='{ sub(/\r$/, ""); colon = index($0, ":"); info[substr($0, 1, colon - 1)] = substr($0, colon + 1) }'
 
+# The awk function parse(LINE) sets `setting` and `first`, its first argument, ignoring case, quotes and white space as the server does.
+# shellcheck disable=SC2034 # for the other scripts
+PARSE_SETTING='
+  function parse(line, word) {
+    gsub(/["\047]/, "", line)
+    gsub(/[\r\v\f]/, " ", line)
+    split(tolower(line), word, " ")
+    setting = word[1]
+    first = (word[2] == "") ? "\"\"" : word[2]
+  }'
+
 # majority: prints the size of a majority of the sentinels. It is a function, so that SENTINELS can be validated first.
 majority() { echo $((SENTINELS / 2 + 1)); }
 

@@ -66,8 +66,8 @@ run_server() {
     sh "$SCRIPTS/monitor-redis.sh" "$server_pid" "$REPLICAS"
     sleep 1
   done &
-  await_server_exit
-  ! server_has_crashed || report_crash
+  await_exit_or_signal
+  if [ -n "$server_stopping" ]; then shut_down_server; elif [ "$server_exit_code" != 0 ]; then report_crash; fi
   exit "$server_exit_code"
 }
 

@@ -1,0 +1,119 @@
+# shellcheck shell=sh disable=SC2034 # the entry points use server_exit_code
+# Starts and stops the server's process, and ends its children where they would hold up a failover.
+#
+# The server is a child of this shell, which is therefore the first to know of a crash. A restart from outside takes a second or two,
+# and up to five minutes after repeated crashes.
+
+# The server's process, its exit code, and whether a signal has asked it to stop.
+server_pid='' server_exit_code=0 server_stopping=''
+
+# This is the snapshot rule of defaults.conf.
+SHIPPED_SAVE='3600 1'
+
+# start_server CONF-FILE [OPTION...]: sets server_pid. From then on, SIGTERM and SIGINT set server_stopping.
+start_server() {
+  local conf="$1"
+  shift
+  # INFO shows the path as it is spelled here, and doctor recognizes a supervised server by the prefix.
+  case $conf in /*) conf=/./.$conf ;; *) conf=/./.$PWD/$conf ;; esac
+  trap 'server_stopping=yes' TERM INT
+  # shellcheck disable=SC2086 # one word or none
+  $ENTRYPOINT "$SERVER" "$conf" "$@" 9<"$RUN_DIR" &
+  server_pid=$!
+  cancel_children_after_failovers "$conf" &
+}
+
+# await_exit_or_signal: sets server_exit_code, unless server_stopping is set.
+await_exit_or_signal() {
+  [ -n "$server_stopping" ] || wait "$server_pid"
+  server_exit_code=$?
+}
+
+# sleep_while_running SECONDS: fails once the server has exited.
+sleep_while_running() {
+  local seconds=0
+  while [ "$((seconds += 1))" -le "$1" ]; do sleep 1 && kill -0 "$server_pid" 2>/dev/null || return 1; done
+}
+
+# --- Stopping ---
+
+# shut_down_server: sets server_exit_code. A server refuses to exit while it writes the AOF of a full resync, or cannot save, and then
+# forgets the request.
+shut_down_server() {
+  local ticks=0
+  while kill -0 "$server_pid" 2>/dev/null; do
+    [ $((ticks % 10)) != 0 ] || request_shutdown
+    ticks=$((ticks + 1))
+    sleep 0.1
+  done
+  wait "$server_pid"
+  server_exit_code=$?
+  kill_server_children
+}
+
+request_shutdown() {
+  local reply
+  if final_snapshot_is_useless; then
+    reply=$(ask_redis "$SELF" SHUTDOWN NOSAVE)
+    case $reply in *NOPERM* | *'unknown command'*) log_once "the stop includes a final snapshot, because SHUTDOWN was refused: $reply" ;; esac
+  fi
+  kill "$server_pid" 2>/dev/null
+}
+
+# final_snapshot_is_useless: a replica with an AOF never loads that file, and the resync after its start replaces it. A user who has
+# chosen when to save may rely on it, though.
+final_snapshot_is_useless() {
+  case $(ask_redis "$SELF" INFO) in *aof_enabled:1*role:slave*) ;; *) return 1 ;; esac
+  [ "$(ask_redis "$SELF" CONFIG GET save | sed 1d)" = "$SHIPPED_SAVE" ] || return 1
+  case $(ask_redis "$SELF" CONFIG GET shutdown-on-sigterm | sed 1d) in '' | default) ;; *) return 1 ;; esac
+}
+
+# --- The server's children ---
+# A child writes a snapshot or rewrites the AOF. It inherits all connections, and keeps them open for as long as it runs.
+
+# find_server_children: sets REPLY to their process IDs, or fails. An orphan has another parent, but still has the descriptor that
+# start_server has passed to the server.
+find_server_children() {
+  local descriptor pid
+  REPLY=''
+  for descriptor in /proc/[0-9]*/fd/9; do
+    pid=${descriptor#/proc/} && pid=${pid%%/*}
+    # shellcheck disable=SC3013 # dash and BusyBox have -ef
+    if [ "$pid" != "$server_pid" ] && [ "$descriptor" -ef "$RUN_DIR" ]; then REPLY="$REPLY $pid"; fi
+  done
+  [ -n "$REPLY" ]
+}
+
+# kill_server_children: lets clients, replicas and sentinels see that the server has exited.
+# shellcheck disable=SC2086 # a list of process IDs
+kill_server_children() { ! find_server_children || kill -9 $REPLY 2>/dev/null; }
+
+# cancel_children_after_failovers CONF-FILE: runs until the server exits. Before Redis 7.2, a child also holds open the connections that
+# the server closes. A change of role closes them all, and the clients and sentinels would wait for replies until the child has finished.
+cancel_children_after_failovers() {
+  local children role previous=''
+  case $("$SERVER" --version 2>/dev/null) in *' v=6.'* | *' v=7.0.'*) ;; *) return 0 ;; esac
+  while sleep_while_running 1; do
+    find_server_children
+    children=$REPLY
+    # A failover rewrites the file, so an idle server need not be asked.
+    # shellcheck disable=SC3013 # dash and BusyBox have -nt
+    if [ -z "$children" ] && [ "$RUN_DIR/role-read" -nt "$1" ]; then continue; fi
+    role=$(ask_redis "$SELF" ROLE | head -n 1)
+    case $role in master | slave) true 2>/dev/null >"$RUN_DIR/role-read" ;; *) continue ;; esac
+    # A server starts an automatic snapshot or rewrite again at once, so the connections must be closed by then.
+    if [ "$role" != "${previous:-$role}" ]; then sleep 0.5 && cancel_children "$children"; fi
+    previous=$role
+  done
+}
+
+# cancel_children PROCESS-IDS: the server does not count SIGUSR1 as a failure. The title excludes what a wrapper script has started.
+cancel_children() {
+  local pid
+  for pid in $1; do
+    read_line "/proc/$pid/cmdline"
+    case $REPLY in
+      redis-rdb-* | redis-aof-*) kill -USR1 "$pid" && log "cancelled ${REPLY%% *}, which held connections open after the failover" ;;
+    esac
+  done 2>/dev/null
+}
