@@ -1,4 +1,12 @@
-// The packed harness runs the server scripts without the manifests package, so it gets a copy of them.
-import { copyScripts, PACKED_SCRIPTS, shippedScripts } from '../../packages/e2e/dist/clusters/local/server-scripts.js'
+// The packed harness runs the server scripts without the manifests package, so it gets a copy of them and of their settings.
+import { copyFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import {
+  copyScripts,
+  PACKED_SCRIPTS,
+  shippedConfFile,
+  shippedScripts,
+} from '../../packages/e2e/dist/clusters/local/server-scripts.js'
 
 await copyScripts(shippedScripts(), PACKED_SCRIPTS)
+await copyFile(shippedConfFile(), join(PACKED_SCRIPTS, 'redis.conf'))

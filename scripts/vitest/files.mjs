@@ -76,7 +76,7 @@ export const paired = [
   `${CLIENT}/topology/{quarantine,sharing,unused}.test.ts`,
   `${MANIFESTS}/{crash,external,fallback,handover,operator,persistence,restore,restore-conf}.test.ts`,
   `${MANIFESTS}/{slow-peers,status,straggler,strangers,wake}.test.ts`,
-  `${HARNESS}/{deprecated,final-state,hooks/driver,secure,teardown}.test.ts`,
+  `${HARNESS}/{deprecated,final-state,hooks/driver,secure,slow-data,teardown}.test.ts`,
 ]
 
 /** Long rounds on real processes, which run only with ROUNDS=all. */

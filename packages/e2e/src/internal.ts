@@ -12,6 +12,7 @@ export { nodeRedisWith } from './clients/node-redis.js'
 export { settingsFrom } from './clients/settings.js'
 export { switchmasterWith } from './clients/switchmaster.js'
 export { findRedisServer } from './clusters/local/binary.js'
+export { shippedConfig } from './clusters/local/server-scripts.js'
 export { switchesOf } from './clusters/master.js'
 export {
   causeFailover,

@@ -51,35 +51,62 @@ export const openLink = async ({ timeoutMs = REPLY_TIMEOUT_MS, ...options }: Lin
   }
 }
 
-/** The harness' connection to one server, opened when it is needed and again after it was lost. */
+interface Connection {
+  readonly redis: Promise<Redis>
+  /** The commands that await a reply. */
+  pending: number
+}
+
+/**
+ * The harness' connection to one server, opened when it is needed and again after it was lost. A timeout counts as a loss:
+ * before Redis 7.2, a connection that the server closes stays open and silent for as long as a child process has it too.
+ */
 export class Link {
   readonly #options: LinkOptions
-  #open: Promise<Redis> | undefined
+  readonly #closesWhenIdle: boolean
+  #current: Connection | undefined
 
-  constructor(options: LinkOptions) {
+  /** With `closesWhenIdle`, only commands that follow each other at once share a connection, so a child hardly ever has it. */
+  constructor(options: LinkOptions, { closesWhenIdle = false }: { readonly closesWhenIdle?: boolean } = {}) {
     this.#options = options
+    this.#closesWhenIdle = closesWhenIdle
   }
 
   async ask(command: string, ...args: (string | number)[]): Promise<unknown> {
-    const redis = await this.#connection()
-    return redis.call(command, ...args)
+    this.#current ??= this.#open()
+    const connection = this.#current
+    connection.pending++
+    try {
+      return await (await connection.redis).call(command, ...args)
+    } catch (error) {
+      if (isReplyTimeout(error)) this.#forget(connection)
+      throw error
+    } finally {
+      connection.pending--
+      if (this.#closesWhenIdle || connection !== this.#current)
+        setImmediate(() => connection.pending === 0 && this.#close(connection))
+    }
   }
 
   /** Drops the connection; the next command opens another. */
   drop(): void {
-    const open = this.#open
-    this.#open = undefined
-    open?.then((redis) => redis.disconnect()).catch(() => {})
+    if (this.#current) this.#close(this.#current)
   }
 
-  #connection(): Promise<Redis> {
-    if (this.#open) return this.#open
-    const open = openLink(this.#options)
-    this.#open = open
-    const forget = () => {
-      if (this.#open === open) this.#open = undefined
-    }
-    open.then((redis) => redis.once('end', forget), forget)
-    return open
+  #open(): Connection {
+    const connection = { redis: openLink(this.#options), pending: 0 }
+    const forget = () => this.#forget(connection)
+    connection.redis.then((redis) => redis.once('end', forget), forget)
+    return connection
+  }
+
+  #forget(connection: Connection): void {
+    if (this.#current === connection) this.#current = undefined
+  }
+
+  #close(connection: Connection): void {
+    this.#forget(connection)
+    // On a closed socket, ioredis would leave a timer running.
+    connection.redis.then((redis) => redis.stream.writable && redis.disconnect()).catch(() => {})
   }
 }

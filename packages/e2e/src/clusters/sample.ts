@@ -1,3 +1,4 @@
+import type { Activity } from './activity.js'
 import type { ClusterNode } from './cluster.js'
 
 /** A server's name and the address that clients use. */
@@ -24,6 +25,8 @@ export interface NodeSample {
   /** On a replica, its master and the state of the link. */
   readonly follows?: string
   readonly linked?: boolean
+  /** Recorded only with slow data. */
+  readonly activity?: Activity
 }
 
 /** Servers as they are written down. */

@@ -70,8 +70,8 @@ export class LocalCluster extends SentinelCluster<LocalNode> implements NetworkF
   }
 
   /**
-   * Kills a server together with its supervisor or its running hooks, as when a machine or a container dies. Without
-   * the `hooks` option, it is the same as {@link kill}.
+   * Kills a server together with its supervisor or its running hooks, as when a machine or a container dies. On Linux,
+   * that includes the child that writes a snapshot, which {@link kill} leaves running.
    */
   async killWithScripts(node: ClusterNode): Promise<void> {
     const process = this.#process(node)

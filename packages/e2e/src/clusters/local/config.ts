@@ -92,7 +92,6 @@ export const sentinelConfig = (
       ? []
       : [`requirepass ${quote(sentinelPassword)}`, `sentinel sentinel-pass ${quote(sentinelPassword)}`]),
     ...(hook === undefined ? [] : [`sentinel notification-script ${masterName} ${quote(hook)}`]),
-    ...(settings.hooks?.hasRebootPeriod ? [`sentinel master-reboot-down-after-period ${masterName} 10000`] : []),
     ...extra(settings.sentinelConfig),
     '',
   ].join('\n')

@@ -65,8 +65,6 @@ export interface HookSettings {
   /** The folder from which the cluster copies the scripts. */
   readonly scripts: string
   readonly cli: string
-  /** Whether Sentinel knows `master-reboot-down-after-period`. Redis 6.2 does not. */
-  readonly hasRebootPeriod: boolean
 }
 
 /** {@link LocalOptions} checked and complete. */
@@ -130,7 +128,7 @@ const resolveHooks = (hooks: boolean, redisServer: string): HookSettings | undef
   }
   if (!hooks) return undefined
   if (process.platform !== 'linux') throw new HarnessError('OPTIONS_INVALID', 'The hooks option needs Linux.')
-  return { scripts: shippedScripts(), cli: findCliBeside(redisServer), hasRebootPeriod: !isRedis6(redisServer) }
+  return { scripts: shippedScripts(), cli: findCliBeside(redisServer) }
 }
 
 /** Fills in the defaults and refuses what cannot work. */

@@ -50,6 +50,8 @@ export interface ProcessSpec {
   readonly env?: NodeJS.ProcessEnv | undefined
   /** Whether scripts run beside the server, and so can outlive it. */
   readonly hasScripts?: boolean
+  /** Whether the server's snapshots take long. */
+  readonly hasSlowData?: boolean
   /** The script that runs the server as its child. */
   readonly supervisor?: string | undefined
   readonly link: LinkOptions
@@ -60,8 +62,11 @@ export interface ProcessSpec {
 /** Milliseconds a process gets to end. Redis itself waits up to ten seconds for its replicas before it does. */
 export const EXIT_TIMEOUT_MS = 15_000
 
-/** Milliseconds that a supervisor can add to a start or a stop, while it waits for the sentinels. */
-const SUPERVISOR_TIMEOUT_MS = 75_000
+/** Milliseconds that slow data can add to a start or a stop, and so can a supervisor that waits for the sentinels. */
+const EXTRA_TIMEOUT_MS = 75_000
+
+/** A server refuses SIGTERM while it writes its first AOF, so the signal is repeated this often. */
+const SIGTERM_EVERY_MS = 1000
 
 /** One start of a server. */
 interface Running {
@@ -97,7 +102,7 @@ export class ServerProcess implements LocalNode {
     this.host = spec.host
     this.port = spec.port
     this.#spec = spec
-    this.#link = new Link(spec.link)
+    this.#link = new Link(spec.link, { closesWhenIdle: spec.hasSlowData === true })
     mkdirSync(spec.folder, { recursive: true })
     writeFileSync(this.#path('redis.conf'), spec.config)
   }
@@ -118,7 +123,7 @@ export class ServerProcess implements LocalNode {
     return this.#running?.pid
   }
 
-  /** The processes of the latest start, if the server runs with scripts. */
+  /** The processes of the latest start, if the server can have any beside it. Only on Linux. */
   get session(): Session | undefined {
     return this.#latest?.session
   }
@@ -176,7 +181,7 @@ export class ServerProcess implements LocalNode {
         return running.pid === pid || undefined
       },
       {
-        timeoutMs: timeoutMs + this.#supervisorMs,
+        timeoutMs: timeoutMs + this.#extraMs,
         // A supervisor can wait for a minute, and each refused connection costs processor time.
         everyMs: this.#spec.supervisor ? 50 : 10,
         what: `${this.name} to respond`,
@@ -197,7 +202,7 @@ export class ServerProcess implements LocalNode {
     running.paused = false
   }
 
-  /** Sends a signal that ends the server and waits until it has ended. Its scripts keep running. */
+  /** Sends a signal that ends the server and waits until it has ended. Its scripts and its child keep running. */
   async end(signal: KillSignal): Promise<void> {
     const running = this.#running ?? this.#expect('running')
     const { pid, session } = running
@@ -210,7 +215,8 @@ export class ServerProcess implements LocalNode {
     if (running.paused) this.#signal(running, 'SIGCONT')
     if (this.#spec.supervisor && pid !== undefined)
       void session?.exitOf(pid).then(() => running.recordExit(null, signal))
-    await this.#awaitExit(running.exited, `is still running after ${signal}`)
+    const repeat = setInterval(() => this.#signal(running, signal), SIGTERM_EVERY_MS)
+    await this.#awaitExit(running.exited, `is still running after ${signal}`).finally(() => clearInterval(repeat))
   }
 
   /** Stops the server cleanly, through its supervisor if it has one. */
@@ -244,8 +250,8 @@ export class ServerProcess implements LocalNode {
     this.#link.drop()
   }
 
-  get #supervisorMs(): number {
-    return this.#spec.supervisor ? SUPERVISOR_TIMEOUT_MS : 0
+  get #extraMs(): number {
+    return this.#spec.supervisor || this.#spec.hasSlowData ? EXTRA_TIMEOUT_MS : 0
   }
 
   #signal({ child, session, pid }: Running, signal: NodeJS.Signals): void {
@@ -257,7 +263,7 @@ export class ServerProcess implements LocalNode {
   async #awaitExit(exited: Promise<void>, otherwise: string): Promise<void> {
     let timer: NodeJS.Timeout | undefined
     const limit = new Promise<'late'>((resolve) => {
-      timer = setTimeout(resolve, EXIT_TIMEOUT_MS + this.#supervisorMs, 'late')
+      timer = setTimeout(resolve, EXIT_TIMEOUT_MS + this.#extraMs, 'late')
     })
     const winner = await Promise.race([exited, limit])
     clearTimeout(timer)
@@ -276,7 +282,9 @@ export class ServerProcess implements LocalNode {
     closeSync(output)
     const { pid } = child
     if (pid !== undefined) reaper.watch(pid)
-    const session = hasScripts && pid !== undefined ? new Session(pid) : undefined
+    // The child that writes a snapshot outlives a killed server, as scripts do.
+    const hasSession = hasScripts || (this.kind === 'redis' && process.platform === 'linux')
+    const session = hasSession && pid !== undefined ? new Session(pid) : undefined
     const serverExit = Promise.withResolvers<void>()
     const childExit = Promise.withResolvers<void>()
     const recordExit: Running['recordExit'] = (code, signal) => {

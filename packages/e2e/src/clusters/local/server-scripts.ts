@@ -1,4 +1,4 @@
-import { existsSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { chmod, copyFile, mkdir, readdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -8,12 +8,23 @@ export const SUPERVISOR = 'supervise.sh'
 
 const PACKAGE = fileURLToPath(new URL('../../..', import.meta.url))
 
-/** Packing the harness copies the scripts to this folder. */
+/** Packing the harness copies the scripts and the shipped redis.conf to this folder. */
 export const PACKED_SCRIPTS: string = join(PACKAGE, 'dist/server-scripts')
+
+const isCheckout = (): boolean => existsSync(join(PACKAGE, 'src'))
 
 /** The folder of the shipped scripts. A checkout uses the originals, so that an edit needs no build. */
 export const shippedScripts = (): string =>
-  existsSync(join(PACKAGE, 'src')) ? join(PACKAGE, '../manifests/kustomize/base/scripts') : PACKED_SCRIPTS
+  isCheckout() ? join(PACKAGE, '../manifests/kustomize/base/scripts') : PACKED_SCRIPTS
+
+export const shippedConfFile = (): string =>
+  join(isCheckout() ? join(PACKAGE, '../../examples/compose') : PACKED_SCRIPTS, 'redis.conf')
+
+/** The directives of the shipped redis.conf. Of a repeated one, the last counts. */
+export const shippedConfig = (file: string = shippedConfFile()): Record<string, string> =>
+  Object.fromEntries(
+    [...readFileSync(file, 'utf8').matchAll(/^([a-z-]+) (.*)/gm)].map(([, name, value]) => [name, value]),
+  )
 
 /** The folder with a cluster's own copy of the scripts. */
 export const scriptsIn = (clusterFolder: string): string => join(clusterFolder, 'scripts')

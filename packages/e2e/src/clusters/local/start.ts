@@ -19,6 +19,7 @@ import { buildPreload, mergeEnv } from './preload.js'
 import { Recorder } from './recorder.js'
 import { type LocalServer, ServerProcess } from './server-process.js'
 import { copyScripts, HOOK, SUPERVISOR, scriptsIn } from './server-scripts.js'
+import { hasSlowData } from './slow-data.js'
 import { SLOW_DISK } from './slow-disk.js'
 
 /** How often the cluster is started, if another process takes one of its ports first. */
@@ -89,6 +90,7 @@ class ClusterResources {
       config: config(listening),
       env: mergeEnv(resolver?.serverEnv, this.#diskEnv, hooks && this.#scriptEnv(kind, listening, folder, hooks)),
       hasScripts: hooks !== undefined,
+      hasSlowData: kind === 'redis' && hasSlowData(this.settings.config),
       supervisor: hooks && kind === 'redis' ? supervisor : undefined,
     })
     if (this.#isDisposed) throw new HarnessError('CLOSED', `The start was abandoned before ${name} started.`)

@@ -1,15 +1,14 @@
-import { readFileSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { Redis } from '@switchmaster/client'
 import { expect, onTestFinished, test } from 'vitest'
 import { until } from '../../../src/base/wait.js'
 import { resolveLocalOptions } from '../../../src/clusters/local/options.js'
+import { shippedConfig } from '../../../src/clusters/local/server-scripts.js'
 import { startWithSettings } from '../../../src/clusters/local/start.js'
 import { waitUntilInSync } from '../../../src/faults/recovery.js'
 import { atNight, eachRound } from '../../rounds.js'
 
-const CONF = readFileSync(new URL('../../../../../examples/compose/redis.conf', import.meta.url), 'utf8')
-const config = Object.fromEntries([...CONF.matchAll(/^([a-z-]+) (.*)/gm)].map(([, name, value]) => [name, value]))
+const config = shippedConfig()
 
 const WRITERS = 4
 
