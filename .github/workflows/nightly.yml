@@ -68,7 +68,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        suite: [explorer, differential, field-near, field-distant, neighbours, simulation]
+        suite: [explorer, differential, field-near, field-distant, neighbours, simulation, slow-data]
         client: [default, durable]
         servers: [plain, scripts]
     env:

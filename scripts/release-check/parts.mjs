@@ -58,6 +58,7 @@ const SUITES = {
   neighbours: ({ isDurable }) => [['neighbours', ...(isDurable ? ['--durable'] : [])]],
   simulation: (part) =>
     [...explore(part, 500), ...differential(part, 100)].map((command) => [...command, '--simulate']),
+  'slow-data': (part) => explore(part, part.hasScripts ? 24 : 8).map((command) => [...command, '--slow-data']),
 }
 
 const PARTS = Object.keys(SUITES).flatMap((suite) =>

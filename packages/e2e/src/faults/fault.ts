@@ -1,3 +1,5 @@
+import type { Activity } from '../clusters/activity.js'
+
 /** A sentinel by its number, from 0 up. */
 export type SentinelName = `sentinel-${number}`
 
@@ -64,6 +66,8 @@ export type Fault =
   | { readonly kind: 'batch'; readonly writes: number; readonly as: 'commands' | 'pipeline' | 'transaction' }
   /** Ends the faults so far, and stops the schedule's clock until the cluster is healthy and all replicas are in sync. */
   | { readonly kind: 'settle' }
+  /** Ends the faults so far, and stops the clock until the activity is in progress. `target` restarts, except for a snapshot. */
+  | { readonly kind: 'begin'; readonly activity: Activity; readonly target: `replica-${number}` }
   | {
       readonly kind: 'cut'
       readonly one: End
@@ -115,7 +119,10 @@ export type FaultKind = Fault['kind']
 export type FaultOf<Kind extends FaultKind> = Extract<Fault, { kind: Kind }>
 
 /** What is done to the cluster alone, so that it can be done under any client; freezing the client's process is part of it. */
-export type ClusterFault = Exclude<Fault, Load | { kind: 'switchover' | 'block' | 'forget-master' | 'lie' | 'settle' }>
+export type ClusterFault = Exclude<
+  Fault,
+  Load | { kind: 'switchover' | 'block' | 'forget-master' | 'lie' | 'settle' | 'begin' }
+>
 
 /** Work that the client's process does on top of its steady traffic. */
 export type Load = FaultOf<'busy' | 'slow-script' | 'batch'>
@@ -123,6 +130,9 @@ export type Load = FaultOf<'busy' | 'slow-script' | 'batch'>
 /** How long a fault lasts by itself. */
 export const durationOf = (fault: Fault): number =>
   'forMs' in fault ? fault.forMs : 'backAfterMs' in fault ? fault.backAfterMs : 0
+
+/** Whether a step ends a round of its schedule. */
+export const stopsClock = ({ kind }: Fault): boolean => kind === 'settle' || kind === 'begin'
 
 /** Whether a fault takes a network whose links can be broken. */
 export const concernsLinks = ({ kind }: Fault): boolean => ['cut', 'delay', 'reset', 'blackhole'].includes(kind)
@@ -172,6 +182,8 @@ export const describeFault = (fault: Fault): string => {
       return `the client issues ${fault.writes} writes in one tick (${fault.as})`
     case 'settle':
       return 'wait until the cluster has settled'
+    case 'begin':
+      return `begin a ${fault.activity}${fault.activity === 'snapshot' ? '' : `, with a restart of ${fault.target}`}`
     case 'cut':
       return `partition between ${fault.one} and ${fault.other} for ${fault.forMs} ms (${fault.how})`
     case 'delay':
@@ -213,6 +225,8 @@ const LEAVES_CLUSTER_ALONE: readonly FaultKind[] = [
   'slow-script',
   'batch',
   'rotate-password',
+  // The guarantees for one fault have to hold during every activity.
+  'begin',
   ...SCRIPT_FAULTS,
 ]
 

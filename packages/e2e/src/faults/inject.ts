@@ -8,7 +8,7 @@ import { blackhole, cut, delay, reset } from './network.js'
 import { waitUntilInSync } from './recovery.js'
 import { crashLeader, failover, forgetMaster, resetSentinel, setSentinels } from './sentinels.js'
 import { signalScripts, wrapHook } from './server-scripts.js'
-import { disconnect, failDisk, freeze, kill, killLeader, runEndlessScript, setConfig } from './servers.js'
+import { begin, disconnect, failDisk, freeze, kill, killLeader, runEndlessScript, setConfig } from './servers.js'
 import { switchover } from './switchover.js'
 import { findTarget, NO_TARGET } from './targets.js'
 
@@ -80,6 +80,8 @@ const act = async (context: ClientFaultContext, fault: Fault): Promise<FaultEffe
       return { on: ['client'], ...(fault.kind === 'slow-script' && { scriptMs: fault.forMs }) }
     case 'settle':
       return waitUntilInSync(context)
+    case 'begin':
+      return begin(context, fault)
     case 'forget-master':
       return forgetMaster(context, fault)
     case 'lie':

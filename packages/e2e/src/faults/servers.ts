@@ -5,6 +5,7 @@ import { messageOf } from '../base/errors.js'
 import { sleepOrAbort } from '../base/wait.js'
 import { isClient } from '../clusters/connections.js'
 import type { LocalNode } from '../clusters/local/server-process.js'
+import { beginActivity } from '../clusters/local/slow-data.js'
 import type { FaultContext, FaultEffect } from './context.js'
 import type { FaultOf, SentinelName } from './fault.js'
 import { findTarget, NO_TARGET } from './targets.js'
@@ -65,6 +66,16 @@ export const freeze = async (
   await sleepOrAbort(forMs, over)
   if (isPaused(node)) await cluster.resume(node)
   return { on: [node.name] }
+}
+
+export const begin = async (
+  { cluster, over }: FaultContext,
+  { activity, target }: FaultOf<'begin'>,
+): Promise<FaultEffect> => {
+  const replica = await findTarget(cluster, target, over)
+  if (replica === undefined) return NO_TARGET
+  await beginActivity(cluster, activity, replica, over)
+  return { on: (activity === 'snapshot' ? cluster.nodes : [replica]).map(({ name }) => name) }
 }
 
 export const setConfig = async (

@@ -57,6 +57,8 @@ export interface ClusterSettings {
   readonly hooks?: boolean
   /** Whether the append-only files are synced every second, on a disk that takes longer than that. */
   readonly slowDisk?: boolean
+  /** Whether the data nodes have the shipped settings, and take seconds to save and to load their data. */
+  readonly slowData?: boolean
   readonly minReplicasToWrite?: number
 }
 

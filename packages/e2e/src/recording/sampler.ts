@@ -1,6 +1,7 @@
 import { monotonicNow } from '../base/clock.js'
 import { messageOf } from '../base/errors.js'
 import { Pace } from '../base/pace.js'
+import { activityOf } from '../clusters/activity.js'
 import type { Cluster, ClusterNode } from '../clusters/cluster.js'
 import { parseInfo } from '../clusters/observe.js'
 import type { NodeSample } from '../clusters/sample.js'
@@ -8,10 +9,11 @@ import type { NodeSample } from '../clusters/sample.js'
 const EVERY_MS = 50
 
 /** Reads what INFO says. */
-const readSample = (node: string, askedAt: number, at: number, info: string): NodeSample => {
+const readSample = (node: string, askedAt: number, at: number, info: string, withActivity: boolean): NodeSample => {
   const fields = parseInfo(info)
   const field = (name: string): string => fields.get(name) ?? ''
   const role = field('role') === 'master' ? 'master' : 'slave'
+  const activity = withActivity && activityOf(fields)
   return {
     kind: 'sample',
     askedAt,
@@ -26,6 +28,7 @@ const readSample = (node: string, askedAt: number, at: number, info: string): No
     ...(role === 'slave'
       ? { follows: `${field('master_host')}:${field('master_port')}`, linked: field('master_link_status') === 'up' }
       : {}),
+    ...(activity && { activity }),
   }
 }
 
@@ -35,8 +38,9 @@ const watch = async (
   tell: (sample: NodeSample) => void,
   signal: AbortSignal,
   pace: Pace,
+  withActivity: boolean,
 ): Promise<void> => {
-  let sections = ['server', 'replication']
+  let sections = ['server', 'replication', ...(withActivity ? ['persistence'] : [])]
   while (!signal.aborted) {
     if (node.state === 'running') {
       const askedAt = monotonicNow()
@@ -44,7 +48,7 @@ const watch = async (
         // Redis 6 takes only one section, so it has to send them all.
         if (messageOf(error).includes('syntax error')) sections = []
       })
-      if (info !== undefined) tell(readSample(node.name, askedAt, monotonicNow(), String(info)))
+      if (info !== undefined) tell(readSample(node.name, askedAt, monotonicNow(), String(info), withActivity))
     }
     await pace.rest(EVERY_MS)
   }
@@ -56,6 +60,7 @@ export const sampleNodes = async (
   tell: (sample: NodeSample) => void,
   signal: AbortSignal,
   pace: Pace = new Pace(),
+  withActivity: boolean = false,
 ): Promise<void> => {
-  await Promise.all(cluster.nodes.map((node) => watch(cluster, node, tell, signal, pace)))
+  await Promise.all(cluster.nodes.map((node) => watch(cluster, node, tell, signal, pace, withActivity)))
 }

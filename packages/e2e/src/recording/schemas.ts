@@ -14,6 +14,7 @@ export const CLUSTER: Schema = exactly<ClusterSettings>({
   persists: boolean,
   hooks: optional(boolean),
   slowDisk: optional(boolean),
+  slowData: optional(boolean),
   minReplicasToWrite: optional(integer(0, MAX_SERVERS)),
 })
 

@@ -11,10 +11,11 @@ const UNINTERESTING =
 export type Entry = readonly [at: number, text: string]
 
 /** What a node says of itself, without what changes with every write. */
-const stateOf = ({ role, replid, replid2, follows, linked, runId }: NodeSample): string =>
+const stateOf = ({ role, replid, replid2, follows, linked, runId, activity }: NodeSample): string =>
   [
     role === 'master' ? 'is master' : `replicates ${follows}${linked ? '' : ', link down'}`,
     `history ${replid.slice(0, 6)}${/^0*$/.test(replid2) ? '' : ` after ${replid2.slice(0, 6)}`}`,
+    ...(activity ? [`in a ${activity}`] : []),
     `process ${runId.slice(0, 4)}`,
   ].join(', ')
 

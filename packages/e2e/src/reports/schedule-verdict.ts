@@ -1,4 +1,5 @@
 import type { DurableFigures, ScheduleVerdict } from '../checks/mixed/verdict.js'
+import { ACTIVITIES } from '../clusters/activity.js'
 import { count } from '../terminal/format.js'
 
 const DURABLE_COUNTS = [
@@ -32,9 +33,17 @@ export const describeLeaseTotals = (verdicts: readonly ScheduleVerdict[]): strin
   return `the lease's bound applied in ${lostMs.length} of ${verdicts.length} schedules${longest}`
 }
 
+/** With slow data, how many schedules had a fault during each activity. */
+export const describeActivityTotals = (verdicts: readonly ScheduleVerdict[]): readonly string[] => {
+  if (!verdicts.some(({ figures }) => figures.faultsDuring)) return []
+  const all = verdicts.flatMap(({ figures }) => figures.faultsDuring ?? [])
+  const counts = ACTIVITIES.map((activity) => `a ${activity}: ${all.filter((one) => one === activity).length}`)
+  return [`schedules with a fault during ${counts.join(', ')}`]
+}
+
 /** The counts of a schedule in one line. */
 export const describeFigures = ({
-  figures: { acknowledged, lost, reported, reportReasons = [], leaseLostMs, durable },
+  figures: { acknowledged, lost, reported, reportReasons = [], leaseLostMs, durable, faultsDuring = [] },
 }: ScheduleVerdict): string =>
   [
     `${count(acknowledged)} acknowledged`,
@@ -43,6 +52,7 @@ export const describeFigures = ({
     ...reportReasons,
     ...(leaseLostMs === undefined ? [] : [`${count(leaseLostMs)} ms lost under the lease`]),
     ...(durable ? describeDurable([durable]).filter((part) => !part.startsWith('0 ')) : []),
+    ...(faultsDuring.length > 0 ? [`faults during a ${faultsDuring.join(' and a ')}`] : []),
   ].join(', ')
 
 /** What a reader should know about a schedule besides its failures. */

@@ -2,6 +2,7 @@ import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { durabilityOf } from '../../recording/client-options.js'
 import { isAcknowledged, type Recording, readRecording } from '../../recording/read.js'
+import { activitiesAtFaults } from './activities.js'
 import { order, ownWrites, repeated, whole, wrongClaims } from './consistency.js'
 import { diagnose } from './diagnosis/diagnose.js'
 import { judgeDurable } from './durable/durable.js'
@@ -94,6 +95,7 @@ export const judge = (recording: Recording): ScheduleVerdict => {
       explained: sum(Object.values(reasons)),
       reasons,
       faults: clusterFaultsIn(recording),
+      ...(cluster?.slowData && { faultsDuring: activitiesAtFaults(recording) }),
       writesPerSecond: writesPerSecondIn(recording),
       ...(lostMs.length > 0 && { leaseLostMs: Math.max(...lostMs) }),
       ...(durable && { durable: durable.figures }),

@@ -1,3 +1,4 @@
+import type { FaultRecord } from '../../faults/context.js'
 import type { FaultKind } from '../../faults/fault.js'
 import { disturbsCluster } from '../../faults/fault.js'
 import type { ScheduleClass } from '../../recording/format.js'
@@ -21,15 +22,19 @@ const MAX_WIDTH_MS = 300
 /** The cuts of one partition are made one after another, within this time. */
 const PARTITION_SETUP_MS = 250
 
+/** Every step that had an effect on the cluster, oldest first. */
+export const disturbancesIn = (recording: Recording): readonly (FaultRecord & { readonly type: FaultKind })[] =>
+  faultsIn(recording)
+    .flatMap(({ type, ...fault }) => (type === undefined || type === 'settle' ? [] : [{ type, ...fault }]))
+    .filter(({ type, on }) => on.length > 0 && disturbsCluster(type, on.includes('client')))
+    .sort((one, other) => one.at - other.at)
+
 /**
  * The faults that hit the cluster. The cuts of one partition count once. A cut between the master and its replicas counts
  * only if nothing else happens, because it merely provides the replication lag for a crash or a failover.
  */
 export const clusterFaultsIn = (recording: Recording): readonly FaultKind[] => {
-  const all = faultsIn(recording)
-    .flatMap(({ type, ...fault }) => (type === undefined || type === 'settle' ? [] : [{ type, ...fault }]))
-    .filter(({ type, on }) => on.length > 0 && disturbsCluster(type, on.includes('client')))
-    .sort((one, other) => one.at - other.at)
+  const all = disturbancesIn(recording)
   const withoutLag = all.filter(({ detail }) => detail !== 'from replicas')
   return (withoutLag.length > 0 ? withoutLag : all)
     .filter(({ type, at }, index, faults) => {

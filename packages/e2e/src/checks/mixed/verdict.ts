@@ -1,3 +1,5 @@
+import type { Activity } from '../../clusters/activity.js'
+
 /** What became of the calls of clients with `resend: 'once'` and `durable`. */
 export interface DurableFigures {
   /** Fewer than all replicas were required and faults overlapped, so a reported loss passes. */
@@ -73,6 +75,8 @@ export interface ScheduleVerdict {
     readonly reasons: Readonly<Record<string, number>>
     /** The faults that hit the cluster, in their order. A partition counts once. */
     readonly faults: readonly string[]
+    /** With slow data, what the data nodes were doing when those faults hit. */
+    readonly faultsDuring?: readonly Activity[]
     /** The client's usual rate of acknowledged writes. */
     readonly writesPerSecond: number
     /** Present if the lease's bound applied: the time in which the writes were issued that were lost under it. */

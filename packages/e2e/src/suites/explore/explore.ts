@@ -11,6 +11,7 @@ import { beyondSimulation, drawSimulatedPlan } from './plan/draw-simulated.js'
 import { withDurability } from './plan/durable.js'
 import type { Plan } from './plan/plan.js'
 import { readPlan } from './plan/read-plan.js'
+import { withSlowData } from './plan/slow-data.js'
 import { Progress } from './progress.js'
 import { playAndJudge, savePlan } from './result.js'
 import { RealTimeRunner, type Runner, SimulationRunner } from './runners.js'
@@ -19,14 +20,15 @@ import { shrink } from './shrink.js'
 /** What is to be played: each plan with the name of its folder. */
 const plansOf = async ({ choice, simulation }: ExploreOptions): Promise<readonly (readonly [string, Plan])[]> => {
   if (choice.from === 'seeds') {
-    const { seeds, hasDefaultOptions, hasHooks, durable } = choice
+    const { seeds, hasDefaultOptions, hasHooks, hasSlowData, durable } = choice
     return seeds.map((seed) => {
-      const plan = {
+      const drawn = {
         ...(simulation ? drawSimulatedPlan(seed, hasHooks) : (hasHooks ? drawPlanWithHooks : drawPlan)(seed)),
         ...(hasDefaultOptions && { client: DEFAULT_CLIENT }),
       }
-      const name = `seed-${seed}${simulation ? '-simulated' : ''}${hasHooks ? '-hooks' : ''}${hasDefaultOptions ? '-default' : ''}`
-      return durable ? [`${name}-durable-${durable}`, withDurability(plan, durable)] : [name, plan]
+      const name = `seed-${seed}${simulation ? '-simulated' : ''}${hasHooks ? '-hooks' : ''}${hasDefaultOptions ? '-default' : ''}${durable ? `-durable-${durable}` : ''}`
+      const plan = durable ? withDurability(drawn, durable) : drawn
+      return hasSlowData ? [`${name}-slow-data`, withSlowData(plan)] : [name, plan]
     })
   }
   const plan = await readPlan(choice.file)

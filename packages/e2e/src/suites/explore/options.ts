@@ -9,6 +9,7 @@ interface Values extends Partial<Readonly<Record<'times' | 'seeds' | 'plan' | 'd
   readonly class?: readonly string[]
   readonly defaultOptions?: boolean
   readonly hooks?: boolean
+  readonly slowData?: boolean
   readonly simulate?: boolean
   readonly trace?: boolean
   readonly jobs: string
@@ -30,6 +31,7 @@ const COMMAND_LINE = commandLine<Values>('switchmaster-e2e explore', (command) =
     .addOption(repeatable('--class <name>', `run only this class: ${ALL_CLASSES.join(', ')}`))
     .option('--default-options', 'give the client its default options instead of random ones')
     .option('--hooks', 'run the servers with the failover hook and the supervisor, and add the class scripts')
+    .option('--slow-data', 'inject the faults during slow snapshots, AOF rewrites, resyncs and loads')
     .option('--durable <replicas>', 'give the clients durable with all replicas or 1; true runs one fault at a time')
     .option('--plan <file>', 'run a saved plan.json, once or as often as --times specifies')
     .option('--jobs <n>', 'number of schedules to run in parallel', '1')
@@ -47,6 +49,7 @@ type Choice =
       readonly seeds: readonly number[]
       readonly hasDefaultOptions: boolean
       readonly hasHooks: boolean
+      readonly hasSlowData: boolean
       readonly durable?: DurableChoice
     }
   | { readonly from: 'file'; readonly file: string; readonly times: number }
@@ -102,6 +105,12 @@ export const readOptions = (args: readonly string[], start: () => number = anywh
   const hasHooks = values.hooks === true
   if (plan !== undefined && hasHooks)
     throw new Error('--plan already specifies the cluster: leave out --hooks, and set cluster.hooks in the file.')
+  const hasSlowData = values.slowData === true
+  if (plan !== undefined && hasSlowData)
+    throw new Error(
+      '--plan already specifies the cluster: leave out --slow-data, and set cluster.slowData in the file.',
+    )
+  if (simulate && hasSlowData) throw new Error('--slow-data cannot be used with --simulate.')
   if (values.class?.includes('scripts') && !hasHooks) throw new Error('The class scripts needs --hooks.')
   if (plan !== undefined) return { ...shared, choice: { from: 'file', file: plan, times: times ?? 1 } }
   const classes = values.class?.map(readClass) ?? ALL_CLASSES
@@ -120,6 +129,13 @@ export const readOptions = (args: readonly string[], start: () => number = anywh
   const durable = values.durable === undefined ? {} : { durable: readDurable(values.durable) }
   return {
     ...shared,
-    choice: { from: 'seeds', seeds, hasDefaultOptions: values.defaultOptions === true, hasHooks, ...durable },
+    choice: {
+      from: 'seeds',
+      seeds,
+      hasDefaultOptions: values.defaultOptions === true,
+      hasHooks,
+      hasSlowData,
+      ...durable,
+    },
   }
 }

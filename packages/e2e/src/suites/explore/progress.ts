@@ -1,6 +1,7 @@
 import { describePrecision } from '../../checks/mixed/precision.js'
 import { replayCommand } from '../../reports/replay-command.js'
 import {
+  describeActivityTotals,
   describeDurableTotals,
   describeFigures,
   describeLeaseTotals,
@@ -106,6 +107,7 @@ export class Progress {
     )
     this.#screen.print(
       ...describeDurableTotals(verdicts),
+      ...describeActivityTotals(verdicts),
       describeLeaseTotals(verdicts),
       ...describePrecision(judged),
       parts.join(', '),

@@ -7,13 +7,15 @@ import { published } from '../../clusters/events.js'
 import type { LocalCluster } from '../../clusters/local/cluster.js'
 import { watchPauses } from '../../clusters/local/pauses.js'
 import type { LocalNode } from '../../clusters/local/server-process.js'
+import { shippedConfig } from '../../clusters/local/server-scripts.js'
+import { slowDataConfig, writeFiller } from '../../clusters/local/slow-data.js'
 import { addressesOf } from '../../clusters/sample.js'
 import type { ClientFaultContext } from '../../faults/context.js'
-import { concernsLinks } from '../../faults/fault.js'
+import { concernsLinks, stopsClock } from '../../faults/fault.js'
 import { injectFault } from '../../faults/inject.js'
 import { LyingSentinel } from '../../faults/lying-sentinel.js'
 import { Passwords, USER, USER_LINE } from '../../faults/passwords.js'
-import { awaitHooks, restoreServers, waitForRecovery } from '../../faults/recovery.js'
+import { awaitHooks, restoreServers, waitForRecovery, waitUntilInSync } from '../../faults/recovery.js'
 import { runSchedule } from '../../faults/schedule.js'
 import { abortAt, awaitTrigger, TRIGGER_EVENTS } from '../../faults/triggers.js'
 import { EvidenceLog, saveServerLogs } from '../../recording/evidence-log.js'
@@ -25,14 +27,14 @@ import type { MixedProcess, Runtime } from './runtime.js'
 
 type Round = Pick<Plan, 'steps' | 'lastsMs'>
 
-/** Splits a schedule at its `settle` steps. The times of each round count from its own start. */
+/** Splits a schedule at the steps that stop its clock. The times of each round count from its own start. */
 export const roundsOf = ({ steps, lastsMs }: Round): readonly Round[] => {
   const rounds: Round[] = []
   let startMs = 0
   let round: Step[] = []
   for (const step of steps) {
     const { atMs, fault } = step
-    if (fault.kind === 'settle') {
+    if (stopsClock(fault)) {
       rounds.push({ steps: round, lastsMs: atMs - startMs })
       startMs = atMs
       round = []
@@ -86,14 +88,17 @@ const START_MS = 30_000
 const AFTERMATH_MS = 300
 
 const startCluster = ({ cluster, steps }: Plan, runtime: Runtime): Promise<LocalCluster> => {
-  const { persists, slowDisk = false, minReplicasToWrite = 0, ...settings } = cluster
+  const { persists, slowDisk = false, slowData, minReplicasToWrite = 0, ...settings } = cluster
   const network = steps.some(({ fault }) => concernsLinks(fault)) ? 'proxied' : 'direct'
   const config = {
     ...Object.fromEntries([USER_LINE]),
     ...(persists ? { appendonly: 'yes', appendfsync: slowDisk ? 'everysec' : 'no' } : {}),
+    ...(slowData && { ...shippedConfig(), ...slowDataConfig() }),
     'min-replicas-to-write': String(minReplicasToWrite),
   }
-  return runtime.startCluster({ ...settings, network, config }, slowDisk)
+  // As shipped, no replica waits for the resync of another.
+  const sentinelConfig = slowData ? { 'sentinel parallel-syncs': 'mymaster 10' } : {}
+  return runtime.startCluster({ ...settings, network, config, sentinelConfig }, slowDisk)
 }
 
 const runOf = ({ seed, class: kind, client, cluster }: Plan, { nodes, sentinels }: LocalCluster): Run => ({
@@ -144,11 +149,16 @@ export const runPlan = async (plan: Plan, folder: string, signal: AbortSignal, r
     writeFile(join(folder, name), `${JSON.stringify(content, null, 2)}\n`)
   await using cluster = await startCluster(plan, runtime)
   await write('run.json', runOf(plan, cluster))
+  const { slowData } = plan.cluster
+  if (slowData) {
+    await writeFiller(cluster, cluster.master)
+    await waitUntilInSync({ cluster, over: signal })
+  }
   const ended = new AbortController()
   const evidence = new EvidenceLog(join(folder, 'events.jsonl'))
   evidence.follow(cluster.events)
   const samplerPace = new Pace(plan.traffic?.calmRestMs ? CALM_SAMPLE_MS : 0)
-  const sampling = sampleNodes(cluster, (sample) => evidence.add(sample), ended.signal, samplerPace)
+  const sampling = sampleNodes(cluster, (sample) => evidence.add(sample), ended.signal, samplerPace, slowData)
   const hasScripts = plan.cluster.hooks && runtime.runsScripts
   const watching = hasScripts && watchPauses(cluster, (report) => evidence.add(report), ended.signal)
   const { client, liar, ...rest } = await openClient(plan, cluster, folder, runtime)
@@ -163,8 +173,10 @@ export const runPlan = async (plan: Plan, folder: string, signal: AbortSignal, r
       if (event.kind === 'fault' || published(...TRIGGER_EVENTS)(event)) rush()
     })
     const context = { settings: plan.cluster, cluster, client, liar, rush, ...rest }
+    const stops = plan.steps.map(({ fault }) => fault).filter(stopsClock)
     for (const [index, round] of roundsOf(plan).entries()) {
-      if (index > 0) evidence.add(await injectFault({ ...context, over: signal }, { kind: 'settle' }))
+      const stop = stops[index - 1]
+      if (stop) evidence.add(await injectFault({ ...context, over: signal }, stop))
       await runRound(round, context, evidence, signal)
     }
     await restoreServers(cluster)

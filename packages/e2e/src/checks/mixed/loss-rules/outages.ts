@@ -14,7 +14,14 @@ export interface Outage {
 const TILT_MS = 30_000
 
 /** These put no server or link out of order. A failing script must not lose a write that would survive without it. */
-const HARMLESS: readonly FaultKind[] = ['failover', 'switchover', 'settle', 'rotate-password', ...SCRIPT_FAULTS]
+const HARMLESS: readonly FaultKind[] = [
+  'failover',
+  'switchover',
+  'settle',
+  'begin',
+  'rotate-password',
+  ...SCRIPT_FAULTS,
+]
 
 /** The injected faults of servers and links, and each TILT, which an overloaded machine can cause by itself. */
 export const outagesIn = ({ evidence }: Recording): readonly Outage[] =>

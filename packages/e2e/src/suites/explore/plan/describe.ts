@@ -28,10 +28,12 @@ export const describeStep = ({ atMs, fault, startsAt, endsAt }: Step): string =>
 
 /** A plan as it is printed: what it is played on, and each fault with its time. */
 export const describePlan = (plan: Plan): readonly string[] => {
-  const { replicas, sentinels, downAfterMs, failoverTimeoutMs, hooks, slowDisk, minReplicasToWrite } = plan.cluster
+  const { replicas, sentinels, downAfterMs, failoverTimeoutMs, hooks, slowDisk, slowData, minReplicasToWrite } =
+    plan.cluster
   const extras = [
     hooks ? ', server scripts' : '',
     slowDisk ? ', slow disk' : '',
+    slowData ? ', slow data' : '',
     minReplicasToWrite ? `, min-replicas-to-write ${minReplicasToWrite}` : '',
   ].join('')
   return [

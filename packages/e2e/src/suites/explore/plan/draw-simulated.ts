@@ -15,7 +15,7 @@ export const simulatedClassOf = (seed: number): ScheduleClass =>
 /** A larger batch tests the processor and the kernel's buffers, and the simulation has neither. */
 const MAX_BATCH = 500
 
-const withSmallBatch = (step: Step): Step =>
+export const withSmallBatch = (step: Step): Step =>
   step.fault.kind === 'batch' ? { ...step, fault: { ...step.fault, writes: MAX_BATCH } } : step
 
 /** Moves half of the faults to a step of the failover that the fault before them may cause. */
@@ -51,5 +51,6 @@ const needsRealTime = (fault: Fault): boolean => needsHooks(fault) || fault.kind
 export const beyondSimulation = ({ cluster, steps }: Plan): readonly string[] =>
   [
     ...(cluster.slowDisk ? ['cluster.slowDisk'] : []),
+    ...(cluster.slowData ? ['cluster.slowData'] : []),
     ...steps.flatMap(({ fault }, index) => (needsRealTime(fault) ? [`steps[${index}].fault`] : [])),
   ].map((path) => `${path} cannot be simulated: leave out --simulate`)

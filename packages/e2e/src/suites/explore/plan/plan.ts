@@ -2,7 +2,7 @@ import type { Fault } from '../../../faults/fault.js'
 import type { Trigger } from '../../../faults/triggers.js'
 import type { ClientOptions, ClusterSettings, ScheduleClass, TrafficSettings } from '../../../recording/format.js'
 
-/** One fault, and when it is injected: milliseconds after the traffic has begun, not counting `settle` steps. */
+/** One fault, and when it is injected: milliseconds after the traffic has begun, not counting `settle` and `begin` steps. */
 export interface Step {
   readonly atMs: number
   readonly fault: Fault

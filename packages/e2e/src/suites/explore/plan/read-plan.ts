@@ -14,6 +14,7 @@ import {
   validate,
 } from '../../../base/schema.js'
 import { parseJson, readText } from '../../../base/text-file.js'
+import { ACTIVITIES } from '../../../clusters/activity.js'
 import {
   durationOf,
   FAILOVER_STEPS,
@@ -21,6 +22,7 @@ import {
   type FaultKind,
   type FaultOf,
   needsHooks,
+  stopsClock,
 } from '../../../faults/fault.js'
 import { TRIGGER_EVENTS, type Trigger } from '../../../faults/triggers.js'
 import { ALL_CLASSES, type ClusterSettings, type TrafficSettings, WORKER_NAMES } from '../../../recording/format.js'
@@ -65,6 +67,7 @@ const faultIn = (cluster: ClusterSettings): Schema => {
     'slow-script': { forMs: milliseconds(LONGEST_PLAN_MS) },
     batch: { writes: integer(1, LARGEST_BATCH), as: oneOf('commands', 'pipeline', 'transaction') },
     settle: {},
+    begin: { activity: oneOf(...ACTIVITIES), target: oneOf(...replicas) },
     cut: {
       one: end,
       other: oneOf('client', 'everybody', 'servers', 'replicas', ...servers),
@@ -119,7 +122,7 @@ const canEndEarly = (fault: Fault): boolean =>
 /** Finds steps that are well-formed but would not be played as written, or that break a precondition of the client's options. */
 const contradictions = ({ steps, lastsMs, client, cluster }: Plan): readonly string[] =>
   steps.flatMap(({ atMs, fault, startsAt, endsAt }, index) => [
-    ...(startsAt && fault.kind === 'settle' ? [`steps[${index}].startsAt has no effect on settle: remove it`] : []),
+    ...(startsAt && stopsClock(fault) ? [`steps[${index}].startsAt has no effect on ${fault.kind}: remove it`] : []),
     ...(endsAt && !canEndEarly(fault) ? [`steps[${index}].endsAt has no effect on ${fault.kind}: remove it`] : []),
     ...(atMs < (steps[index - 1]?.atMs ?? 0)
       ? [`steps[${index}].atMs is before the previous step: order the steps by time`]
@@ -130,6 +133,9 @@ const contradictions = ({ steps, lastsMs, client, cluster }: Plan): readonly str
       : []),
     ...(needsHooks(fault) && !cluster.hooks
       ? [`steps[${index}].fault needs the server scripts: set cluster.hooks`]
+      : []),
+    ...(fault.kind === 'begin' && !cluster.slowData
+      ? [`steps[${index}].fault would be over at once: set cluster.slowData`]
       : []),
     ...(client.durable && !cluster.persists && fault.kind === 'kill' && !/^(sentinel|leader)/.test(fault.target)
       ? [`steps[${index}].fault restarts a data node empty, which no durable write survives: set cluster.persists`]
@@ -142,8 +148,9 @@ export const checkPlan = (value: unknown, where: string): Plan => {
   const { cluster } = validate<Pick<Plan, 'cluster'>>(value, including({ cluster: CLUSTER }), where)
   const plan = validate<Plan>(value, planOn(cluster), where)
   const ofDisk = cluster.slowDisk && !cluster.persists ? ['cluster.slowDisk has no effect: set cluster.persists'] : []
+  const ofData = cluster.slowData && !cluster.persists ? ['cluster.slowData needs an AOF: set cluster.persists'] : []
   const ofTraffic = plan.traffic?.workers.length === 0 ? ['traffic.workers is empty, so nothing would be checked'] : []
-  return validate<Plan>(plan, () => [...ofDisk, ...ofTraffic, ...contradictions(plan)], where)
+  return validate<Plan>(plan, () => [...ofDisk, ...ofData, ...ofTraffic, ...contradictions(plan)], where)
 }
 
 /** Reads a plan file, which a user may have edited. */

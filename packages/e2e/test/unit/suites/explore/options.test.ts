@@ -43,6 +43,8 @@ it.each([
   [['--durable', 'all', '--plan', 'plan.json'], /leave out --durable/],
   [['--default-options', '--plan', 'plan.json'], /leave out .*--default-options/],
   [['--hooks', '--plan', 'plan.json'], /leave out --hooks/],
+  [['--slow-data', '--plan', 'plan.json'], /leave out --slow-data/],
+  [['--slow-data', '--simulate'], /cannot be used with --simulate/],
   [['--class', 'scripts'], /needs --hooks/],
   [['--class', 'scripts', '--hooks', '--seeds', '30000000'], undefined],
   [['--jobs', '0'], /--jobs.*0/],
