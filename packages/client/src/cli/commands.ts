@@ -24,6 +24,10 @@ export const OPTIONS = {
     type: 'boolean',
     summary: 'exit with 1 without a sentinel majority, the quorum, a writable master or a promotable replica',
   },
+  ready: {
+    type: 'boolean',
+    summary: 'like --check, but every server must be up, with all data and complete files; for rolling restarts',
+  },
   accept: {
     type: 'string',
     multiple: true,
@@ -75,7 +79,7 @@ export const COMMANDS: Readonly<Record<CommandName, CommandHelp>> = {
     details:
       'LAG is the number of bytes by which a replica trails the master. A server that does not reply within a ' +
       'third of --timeout is shown as down.',
-    options: ['json', 'check'],
+    options: ['json', 'check', 'ready'],
   },
   doctor: {
     summary: 'predict the next failure, find problems, and print the commands that fix them',

@@ -21,6 +21,7 @@ export interface Flags {
   readonly timeoutMs: number
   readonly json: boolean
   readonly check: boolean
+  readonly ready: boolean
   readonly to?: string
   readonly dryRun: boolean
   /** The codes of the warnings that `doctor` accepts. */
@@ -125,7 +126,7 @@ const read = (args: readonly string[]): Request => {
   if (stranger) throw new Misuse(`'${command}' has no option --${stranger}.`)
   const address = addressOf(values)
   checkAddress(address)
-  const { json = false, check = false, timeout, 'dry-run': dryRun = false } = values
+  const { json = false, ready = false, check = ready, timeout, 'dry-run': dryRun = false } = values
   const to = values.to && unquote(values.to)
   const timeoutMs = parseTimeout(command, timeout)
   if (command === 'switchover') checkSwitchover(to, timeoutMs)
@@ -136,6 +137,7 @@ const read = (args: readonly string[]): Request => {
     timeoutMs,
     json,
     check,
+    ready,
     dryRun,
     accept,
     operands: more,

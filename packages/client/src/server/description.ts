@@ -21,6 +21,8 @@ export interface Abilities {
   readonly tracksReadsOfScripts: boolean
   /** INFO counts the call of a command that blocks when it returns, and not when it begins. */
   readonly countsBlockedCallsAtEnd: boolean
+  /** The hard limit of a replica's output buffer is at least the size of the backlog, from 7.0. */
+  readonly sharesBacklog: boolean
 }
 
 /** A server as it described itself when a connection was opened. The optional fields need permission to call INFO. */
@@ -61,6 +63,7 @@ export const abilitiesOf = (version: string | undefined): Abilities => {
     hasShardChannels: isAtLeast('7.0'),
     tracksReadsOfScripts: isAtLeast('7.2'),
     countsBlockedCallsAtEnd: isAtLeast('7.2'),
+    sharesBacklog: !isBefore('7.0'),
   }
 }
 

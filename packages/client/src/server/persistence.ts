@@ -25,3 +25,10 @@ export const persistenceIn = (info: Fields): Persistence | undefined => {
   const aofBytes = info.aof_enabled === '1' ? numberIn(info, 'aof_current_size') : undefined
   return { aofBytes, hasLoadedKeys: hasLoadedKeysIn(info, aofBytes) }
 }
+
+/** A server reports `aof_enabled:0` while it loads, but lists the file's size whenever `appendonly` is on. */
+export const usesAof = (info: Fields): boolean => info.aof_enabled === '1' || 'aof_current_size' in info
+
+/** Whether a forked process is running, as for a snapshot, a resync or a rewrite. */
+export const hasChild = (info: Fields): boolean =>
+  [info.rdb_bgsave_in_progress, info.aof_rewrite_in_progress, info.module_fork_in_progress].includes('1')

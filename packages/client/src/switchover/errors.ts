@@ -8,7 +8,7 @@ export type RefusalReason =
   | 'no-sentinels'
   /** No sentinel can lead: none answers, or those that do are in TILT, without quorum, or of another opinion. */
   | 'no-leader'
-  /** The master itself cannot be reached. */
+  /** The master itself cannot be reached, or is loading its data. */
   | 'master-down'
   | 'no-replica'
   /** An earlier failover has left a node behind that still says that it is master. It is over within some ten seconds. */

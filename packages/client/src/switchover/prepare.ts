@@ -87,6 +87,7 @@ export const prepare = async (preparation: Preparation, signal: AbortSignal): Pr
   const { access, sentinels, nodeAt, onWait } = preparation
   onWait('the sentinels and the master to reply')
   const master = await connectToMaster(preparation, signal)
+  await checkLoaded(master)
   await lockMaster(master)
   await checkCommands(master)
   const config = await askConfig(master)
@@ -143,6 +144,15 @@ const probe = async (connection: AdminConnection, commands: Commands): Promise<v
     const reply = replies[index]
     if (isUnavailable(reply)) throw commandRefused(nameOf(command), reply)
   }
+}
+
+const checkLoaded = async (master: AdminConnection): Promise<void> => {
+  const [info] = await master.tell([['INFO', 'persistence']])
+  if (parseInfo(info).loading !== '1') return
+  throw new SwitchoverRefusedError(
+    'master-down',
+    `the master ${formatAddress(master.address)} is loading its data: wait until switchmaster status --ready succeeds`,
+  )
 }
 
 /** Refuses a master that lacks, has renamed or forbids a command: finding out half-way would leave two masters. */

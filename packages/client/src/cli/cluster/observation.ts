@@ -158,6 +158,10 @@ export const isSupervised = ({ info }: NodeWord): boolean =>
 export const answering = ({ nodes }: Observation): ReadonlyArray<Address & { readonly word: NodeWord }> =>
   nodes.flatMap(({ host, port, seen }) => (seen.type === 'answered' ? [{ host, port, word: seen }] : []))
 
+/** A data node's INFO, which is empty if it does not answer. */
+export const infoOf = (observation: Observation, address: Address | undefined): Fields =>
+  answering(observation).find((node) => sameAddress(node, address))?.word.info ?? {}
+
 /** The names of the masters that the sentinels monitor, each once. */
 export const masterNames = ({ sentinels }: Observation): string[] => [
   ...new Set(sentinels.flatMap(({ seen }) => (seen.type === 'answered' ? (seen.masters ?? []) : []))),

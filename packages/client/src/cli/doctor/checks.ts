@@ -4,7 +4,7 @@ import { failoverUnderWay, nameUnknown, sentinelsDisagree } from './checks/agree
 import { wrongAddressAnnounced } from './checks/announced.js'
 import { backlogSmall } from './checks/backlog.js'
 import { clocksApart, tilt } from './checks/clocks.js'
-import { downAfterLong, downAfterShort } from './checks/down-after.js'
+import { downAfterLong, downAfterShort, forkSlow } from './checks/down-after.js'
 import { durableAtRisk, durableEvicted, durableLacksReplicas, durableNeedsAll, markerDenied } from './checks/durable.js'
 import { electionDenied, peerAuthFails } from './checks/election.js'
 import { chainedReplica, replicaUnlinked, secondMaster, strayReplica, wrongRole } from './checks/following.js'
@@ -57,6 +57,7 @@ export const CHECKS: readonly Check[] = [
   oneIdTwice,
   downAfterShort,
   downAfterLong,
+  forkSlow,
   wrongAddressAnnounced,
   // What is announced has to be listened on first.
   boundToLoopback,

@@ -44,6 +44,10 @@ const SETTINGS = [
   'repl-diskless-sync',
   'repl-diskless-sync-delay',
   'repl-diskless-sync-max-replicas',
+  'repl-rdb-channel',
+  'dual-channel-replication-enabled',
+  'replica-full-sync-buffer-limit',
+  'rdbcompression',
   'min-replicas-to-write',
   'min-replicas-max-lag',
   'notify-keyspace-events',
@@ -110,7 +114,8 @@ export const examineNode = async (
     sentinelUser === undefined ? [] : deniedTo(sentinelUser, SENTINEL, address, entry),
   ])
   const isSeenTwice = second.type === 'answered'
-  const grown = isSeenTwice ? offsetIn(parseInfo(second.replies[0])) - offsetIn(info) : 0
+  // The offset jumps at the end of a load.
+  const grown = isSeenTwice && info.loading !== '1' ? offsetIn(parseInfo(second.replies[0])) - offsetIn(info) : 0
   const client = refusedOf(CLIENT, more)
   const examined: Omit<Examined, 'probe'> = {
     config: Object.assign({}, ...values.filter(Array.isArray).map(asRecord)),

@@ -1,4 +1,5 @@
 import { type Address, formatAddress, sameAddress } from '../../base/address.js'
+import { isGettingData, progressAsText } from '../cluster/progress.js'
 import { printable } from '../printable.js'
 import { bytes, duration } from '../quantities.js'
 import { type NodeReport, type Report, refusesWrites, type SentinelReport } from '../status/report.js'
@@ -45,10 +46,16 @@ const bad = (text: string): Line => ({ text, tone: 'bad' })
 
 /** One cell for the state and the lag, or since when: a long state would push the lags of the others off a narrow screen. */
 const nodeRow = (role: string, node: NodeReport): string[] => {
+  const progress = node.progress ? progressAsText(node.progress) : ''
+  if (isGettingData(node.progress)) return [role, formatAddress(node), progress]
   if (refusesWrites(node)) return [role, formatAddress(node), `up  ${node.problem}`]
   const lag = node.lag === null ? '' : bytes(node.lag)
   const since = node.downMs === null ? '' : duration(node.downMs)
-  return [role, formatAddress(node), `${node.state}  ${node.state === 'up' ? lag : since}`]
+  return [
+    role,
+    formatAddress(node),
+    [node.state, node.state === 'up' ? lag : since, progress].filter(Boolean).join('  '),
+  ]
 }
 
 const sentinelRow = ({ host, port, state, master }: SentinelReport, named: Address): string[] => {

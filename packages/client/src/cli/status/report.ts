@@ -4,14 +4,17 @@ import { type Fields, numberIn } from '../../server/info.js'
 import {
   addressOf,
   answering,
+  infoOf,
   type NodeSeen,
   type Observation,
   type Probe,
   type SentinelSeen,
   watching,
 } from '../cluster/observation.js'
+import { type Progress, progressOf } from '../cluster/progress.js'
 import { refusalBy } from '../cluster/refusal.js'
 import { apart, canFailOver, hasMajority, standingOf } from '../cluster/standing.js'
+import { pendingIn } from './pending.js'
 
 /** A data node: what it says itself, and what the sentinels say where it says nothing. */
 export interface NodeReport extends Address {
@@ -33,6 +36,7 @@ export interface NodeReport extends Address {
   /** For how many milliseconds a sentinel has held it to be down, or its link has been down; `null` where neither is. */
   readonly downMs: number | null
   readonly problem: string | null
+  readonly progress: Progress | null
 }
 
 export interface SentinelReport extends Address {
@@ -58,6 +62,8 @@ export interface Report {
   readonly quorum: { readonly status: 'held' | 'lost'; readonly reachable: number; readonly known: number }
   /** What keeps the cluster from working, or from surviving the next failure; empty where nothing does. */
   readonly missing: readonly string[]
+  /** What a rolling restart has to wait for besides. */
+  readonly pending: readonly string[]
 }
 
 const offsetOf = (role: string, info: Fields): number | null =>
@@ -93,7 +99,7 @@ const nodeReport = (observation: Observation, node: NodeSeen, isMaster: boolean,
   if (seen.type === 'unreached') {
     const runId = record.runid || null
     const nothing = { role: null, runId, version: null, offset: null, lag: null, downMs: downMs({}, record) }
-    return { ...base, state: 'unreachable', ...nothing, problem: seen.reason }
+    return { ...base, state: 'unreachable', ...nothing, problem: seen.reason, progress: null }
   }
   const { role, info } = seen
   const state = stateOf(isMaster, role, info)
@@ -109,6 +115,7 @@ const nodeReport = (observation: Observation, node: NodeSeen, isMaster: boolean,
     lag: isMaster || role !== 'slave' || own === null || offset === null ? null : Math.max(0, offset - own),
     downMs: downMs(info, record),
     problem: wordsFor(state, role, info),
+    progress: progressOf(node, info, infoOf(observation, standingOf(observation).master)),
   }
 }
 
@@ -167,16 +174,18 @@ export const report = (observation: Observation, master: Address, write?: Probe[
   const nodes = [...observation.nodes].sort(byAddress)
   const absent: NodeSeen = { ...master, seen: { type: 'unreached', layer: 'route', reason: 'it was not queried' } }
   const its = masterReport(observation, nodes.find((node) => sameAddress(node, master)) ?? absent, write)
+  const replicas = nodes
+    .filter((node) => !sameAddress(node, master))
+    .map((node) => nodeReport(observation, node, false, its.role === 'master' ? its.offset : null))
   const quorum = { status: canFailOver(standing) ? 'held' : 'lost', reachable, known } as const
   return {
     name: observation.name,
     epoch,
     master: its,
-    replicas: nodes
-      .filter((node) => !sameAddress(node, master))
-      .map((node) => nodeReport(observation, node, false, its.role === 'master' ? its.offset : null)),
+    replicas,
     sentinels: observation.sentinels.map(sentinelReport),
     quorum,
     missing: missingFrom(observation, its),
+    pending: pendingIn(observation, its, replicas),
   }
 }

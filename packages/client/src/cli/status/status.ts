@@ -5,9 +5,11 @@ import { translator } from '../../sentinels/nat.js'
 import { entries, gather } from '../cluster/gather.js'
 import { masterNames, type Observation, type Probe } from '../cluster/observation.js'
 import { keyspaceOf, probe } from '../cluster/probe.js'
+import { progressAsText } from '../cluster/progress.js'
 import { standingOf } from '../cluster/standing.js'
 import type { Layer } from '../cluster/visit.js'
 import type { Flags } from '../flags.js'
+import { printable } from '../printable.js'
 import { bytes, duration } from '../quantities.js'
 import { sentinelsOf, writeOptionsOf } from '../settings.js'
 import type { ExitCode, Surroundings } from '../surroundings.js'
@@ -43,8 +45,10 @@ const SHORT_ID = 8
 
 const idOf = (runId: string | null): string => runId?.slice(0, SHORT_ID) ?? '-'
 
-const problemOf = ({ problem, downMs }: NodeReport): string =>
-  [downMs === null ? '' : `down for ${duration(downMs)}`, problem ?? ''].filter(Boolean).join(': ')
+const problemOf = ({ problem, downMs, progress }: NodeReport): string => {
+  const text = [downMs === null ? '' : `down for ${duration(downMs)}`, problem ?? ''].filter(Boolean).join(': ')
+  return [progress && progressAsText(progress), text].filter(Boolean).join('; ')
+}
 
 const nodeRow = (role: 'master' | 'replica', node: NodeReport): string[] => [
   role,
@@ -89,6 +93,12 @@ export const reportAsText = (report: Report): string => {
   ].join('\n')
 }
 
+/** It is one line, because the command runs in a loop. */
+const readinessAsText = ({ pending, missing }: Report): string => {
+  const reasons = [...pending, ...missing.map((what) => `missing ${what}`)]
+  return reasons.length > 0 ? `not ready: ${printable(reasons.join('; '))}\n` : 'ready\n'
+}
+
 const reportAsJson = (report: Report): string => `${JSON.stringify(report, null, 2)}\n`
 
 /** One frozen server is not worth waiting for as long as the whole command may take. */
@@ -120,6 +130,7 @@ export const status = async (flags: Flags, surroundings: Surroundings): Promise<
   const write = isUp ? await tryWrite(master, resolved, flags) : undefined
   if (flags.check && write?.type.endsWith('denied')) surroundings.stderr(UNTESTED)
   const found = report(observation, master, write)
-  surroundings.stdout(flags.json ? reportAsJson(found) : reportAsText(found))
-  return flags.check && found.missing.length > 0 ? 1 : 0
+  const asText = flags.ready ? readinessAsText : reportAsText
+  surroundings.stdout(flags.json ? reportAsJson(found) : asText(found))
+  return (flags.check && found.missing.length > 0) || (flags.ready && found.pending.length > 0) ? 1 : 0
 }

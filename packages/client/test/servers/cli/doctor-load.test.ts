@@ -47,12 +47,12 @@ const withAnotherClock = async ({ host, port }: LocalNode, aheadS: number) => {
 describe.concurrent('switchmaster doctor, on what only time shows', () => {
   it('names limits that are too small for the data and for the writes, and leads to larger ones', async () => {
     await using redis = await startLocal({
-      replicas: 1,
+      replicas: 2,
       sentinels: 3,
-      config: { appendonly: 'yes' },
+      config: HEALTHY,
       downAfterMs: 2500,
     })
-    // A copy of all this takes four seconds, by what doctor reckons with.
+    // A copy of all this takes eight seconds, by what doctor reckons with.
     for (const key of ['a', 'b', 'c', 'd']) await redis.command(redis.master, 'SETBIT', key, 8 * 50 * MB, 1)
     await redis.command(redis.master, 'CONFIG', 'SET', 'client-output-buffer-limit', `replica ${2 * MB} 0 0`)
     for (const sentinel of redis.sentinels)

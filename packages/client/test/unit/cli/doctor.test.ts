@@ -100,6 +100,7 @@ const SPOILED: Readonly<Record<string, Observation>> = {
       config: { 'repl-backlog-size': '200000000' },
     }),
   ),
+  'fork-slow': observed(replicaAt(6380, { info: { latest_fork_usec: '2500000' } })),
   'backlog-small': observed(masterAt(6379, { examined: { bytesPerSecond: 500_000 } })),
   'failover-timeout-short': observed(
     masterAt(6379, { info: { used_memory: '5000000000' } }),

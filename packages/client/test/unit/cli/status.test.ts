@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import type { Observation } from '../../../src/cli/cluster/observation.js'
 import { standingOf } from '../../../src/cli/cluster/standing.js'
+import { nodeChanges } from '../../../src/cli/live/node-changes.js'
+import { picture } from '../../../src/cli/live/picture.js'
 import { type Report, report } from '../../../src/cli/status/report.js'
 import { reportAsText } from '../../../src/cli/status/status.js'
 import { HOST, masterAt, observed, recorded, replicaAt, sentinelAt, unreached } from './observations.js'
@@ -105,4 +107,52 @@ it.each([
     master: { problem: expect.stringContaining(error) },
     missing: ['a master that accepts writes'],
   })
+})
+
+describe('what a rolling restart waits for', () => {
+  const replica = (info: Record<string, string>) => [replicaAt(6380, { info })]
+  const listing = (state: string) =>
+    masterAt(6379, { info: { slave0: `ip=${HOST},port=6380,state=${state},offset=0` } })
+  const syncing = { master_link_status: 'down', master_sync_in_progress: '1', master_sync_read_bytes: '2000' }
+  const sending = masterAt(6379, { info: { rdb_bgsave_in_progress: '1', current_fork_perc: '12.50' } })
+
+  it.each([
+    ['6380 is unreachable', [{ host: HOST, port: 6380, seen: unreached('route') }]],
+    ['has the wrong role', [masterAt(6380)]],
+    ['loading its files (99%)', replica({ loading: '1', loading_loaded_perc: '99.99' })],
+    ['waiting for the master', [listing('wait_bgsave'), ...replica({ master_link_status: 'down' })]],
+    ['receiving a full resync (40%, 2.0 kB)', replica({ ...syncing, master_sync_perc: '40.00' })],
+    ['receiving a full resync (12%, 2.0 kB)', [sending, ...replica({ ...syncing, master_sync_perc: '0.00' })]],
+    ['loading a full resync', replica({ ...syncing, async_loading: '1' })],
+    ['has not acknowledged', [listing('online')]],
+    ['waiting to rewrite', replica({ aof_rewrite_scheduled: '1' })],
+    ['waiting to rewrite', replica({ aof_enabled: '0', aof_current_size: '0' })],
+    ['failing to rewrite', replica({ aof_rewrite_scheduled: '1', aof_last_bgrewrite_status: 'err' })],
+    ['6379 is rewriting', [masterAt(6379, { info: { aof_rewrite_in_progress: '1' } })]],
+    ['cannot write', replica({ aof_last_write_status: 'err' })],
+    ['does not replicate from the master', replica({ master_replid: 'other' })],
+    ['2.0 MB behind', [masterAt(6379, { info: { master_repl_offset: '2004900' } })]],
+    ['26380 is unreachable', [{ host: HOST, port: 26380, seen: unreached('route') }]],
+    ['does not name the master', [sentinelAt(26380, { says: { master: { host: HOST, port: 6380 } } })]],
+    ['failover is in progress', recorded(6379, { flags: 'master,failover_in_progress' })],
+    ['has not seen', recorded(6380, { flags: 'slave,disconnected' })],
+    ['has not seen', recorded(6380, { 'slave-priority': '0' })],
+  ])('includes "%s", which does not fail --check', (text, servers) => {
+    const { pending, missing } = reported(observed(...servers))
+    expect(pending[0]).toContain(text)
+    expect(missing).toEqual([])
+  })
+
+  it('includes no snapshot, no unused AOF, and no replica that is meant to have priority 0', () => {
+    const backup = replica({ slave_priority: '0', aof_enabled: '0', aof_last_bgrewrite_status: 'err' })
+    expect(reported(observed(sending, ...backup, ...recorded(6380, { 'slave-priority': '0' }))).pending).toEqual([])
+  })
+})
+
+it('watch shows the progress of a load, and logs its start once', () => {
+  const at = (perc: string) => reported(observed(masterAt(6379, { info: { loading: '1', loading_loaded_perc: perc } })))
+  const scene = { name: 'main', at: 0, seen: at('7'), roundTrips: [], happenings: [] }
+  expect(picture(scene, { columns: 80, rows: 24 })[3]?.text).toContain('loading its files (7%)')
+  expect(nodeChanges(reported(observed()), at('7'))).toEqual(['10.0.0.1:6379 is loading its files (7%)'])
+  expect(nodeChanges(at('7'), at('8'))).toEqual([])
 })

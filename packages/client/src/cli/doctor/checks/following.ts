@@ -1,6 +1,7 @@
 import { type Address, formatAddress, sameAddress } from '../../../base/address.js'
 import { type Fields, numberIn } from '../../../server/info.js'
-import { answering, isHeldDown, type Observation } from '../../cluster/observation.js'
+import { answering, infoOf, isHeldDown, type Observation } from '../../cluster/observation.js'
+import { isGettingData, progressAsText, progressOf } from '../../cluster/progress.js'
 import { replicasOf, standingOf } from '../../cluster/standing.js'
 import { type Case, type Check, outsideFailover } from '../check.js'
 
@@ -62,19 +63,31 @@ export const replicaUnlinked: Check = {
   means: 'The replica receives no writes, so promoting it would cause data loss.',
   cure: 'Check its log for authentication, network or resync errors. Show its state:',
   command: 'redis-cli -h {host} -p {port} INFO replication',
+  variants: {
+    loading: {
+      when: 'During a load or a full resync',
+      means: 'Until the replica has its data, promoting it would cause data loss.',
+      cure: "Let it finish, and restart no node meanwhile. If it starts over, check the master's log. Show its progress:",
+      command: 'switchmaster status',
+    },
+  },
   find: outsideFailover((observation) => {
     // No replica has a link to a master that is down, and none of them is at fault.
     const { master } = standingOf(observation)
     const down = observation.nodes.filter(({ seen }) => seen.type === 'unreached')
     if (down.some((node) => sameAddress(node, master) && isHeldDown(observation, node))) return []
+    const masterInfo = infoOf(observation, master)
     return replicasOf(observation)
       .filter(
         ({ word }) => word.info.master_link_status !== 'up' && followedBy(observation, word.info) !== 'a stranger',
       )
       .map(({ host, port, word: { info } }) => {
-        const isFilled = info.master_sync_in_progress === '1'
-        const link = isFilled ? 'The replica is in a full resync from' : 'The replica has no replication link to'
-        return { host, port, found: `${link} ${info.master_host}:${info.master_port}.` }
+        const progress = progressOf({ host, port }, info, masterInfo)
+        if (isGettingData(progress))
+          return { host, port, found: `The replica is ${progressAsText(progress)}.`, variant: 'loading' }
+        if (masterInfo.loading === '1')
+          return { host, port, found: 'The replica is waiting for the master to load its data.', variant: 'loading' }
+        return { host, port, found: `The replica has no replication link to ${info.master_host}:${info.master_port}.` }
       })
   }),
 }

@@ -101,6 +101,8 @@ export const sentinelCannotReach: Check = {
       .filter((node) => !sameAddress(node, master) || node.word.role === 'master')
       // A node that cannot save rejects every PING, which is the check `disk-fails`.
       .filter(({ word }) => !hasDiskError(word))
+      // With master-reboot-down-after-period, a sentinel reports a master as down while it loads.
+      .filter(({ word }) => word.info.loading !== '1')
     return watching(observation).flatMap(({ host, port, says }) => {
       const down = [says.record, ...says.replicas].filter(isDown).map(addressOf)
       const missed = up.filter((node) => down.some((one) => sameAddress(one, node))).map(formatAddress)

@@ -1,3 +1,4 @@
+import { usesAof } from '../../../server/persistence.js'
 import { answering, isSupervised, type Observation } from '../../cluster/observation.js'
 import { masterNode, possibleMasters } from '../../cluster/standing.js'
 import type { Case, Check } from '../check.js'
@@ -22,7 +23,7 @@ export const snapshotsOnly: Check = {
   scope: 'every node',
   find: (observation) =>
     // `persistence-differs` reports the replicas of a master that has the file.
-    masterNode(observation)?.word.info.aof_enabled === '1'
+    usesAof(masterNode(observation)?.word.info ?? {})
       ? []
       : returningWith(observation, 'snapshot', 'appendonly is no.'),
 }

@@ -1,4 +1,5 @@
 import { numberIn } from '../../../server/info.js'
+import { usesAof } from '../../../server/persistence.js'
 import { answering, type NodeWord, type Observation } from '../../cluster/observation.js'
 import { masterNode, possibleMasters } from '../../cluster/standing.js'
 import type { Case, Check } from '../check.js'
@@ -68,7 +69,7 @@ export const persistenceDiffers: Check = {
   find: (observation) =>
     compared(observation, (master, { info, examined }) =>
       // `no-persistence` reports a replica without snapshots.
-      master.info.aof_enabled === '1' && info.aof_enabled === '0' && examined?.config.save !== ''
+      usesAof(master.info) && info.aof_enabled === '0' && !usesAof(info) && examined?.config.save !== ''
         ? [{ found: 'appendonly is no, but yes on the master.' }]
         : [],
     ),

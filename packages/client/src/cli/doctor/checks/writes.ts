@@ -8,12 +8,21 @@ export const writesRefused: Check = {
   means: 'Writes fail now.',
   cure: 'Reconnect the replicas, free memory, or end the pause. Show the state:',
   command: 'redis-cli -h {host} -p {port} INFO',
+  variants: {
+    loading: {
+      when: 'If the master is loading its data',
+      means: 'Commands wait or fail until the master has loaded its data.',
+      cure: 'Let it finish, because a restart begins the load again. Show its progress:',
+      command: 'switchmaster status',
+    },
+  },
   find: outsideFailover((observation) => {
     const master = masterNode(observation)
     const write = master?.examined.probe?.write
     // `disk-fails` explains MISCONF.
     if (master === undefined || write?.type !== 'refused' || write.reason.startsWith('MISCONF')) return []
-    return [{ host: master.host, port: master.port, found: `The master refuses writes: ${write.reason}` }]
+    const variant = write.reason.startsWith('LOADING') && { variant: 'loading' }
+    return [{ host: master.host, port: master.port, found: `The master refuses writes: ${write.reason}`, ...variant }]
   }),
 }
 

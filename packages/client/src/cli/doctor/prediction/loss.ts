@@ -1,3 +1,4 @@
+import { usesAof } from '../../../server/persistence.js'
 import type { NodeWord } from '../../cluster/observation.js'
 
 /** The acknowledged writes that a failure can lose. */
@@ -17,6 +18,6 @@ export type LossKind = keyof typeof LOSS
 /** What a node's files lack after a crash. If it returns as master, its replicas copy that state. */
 export const lossOnDisk = ({ info, examined }: NodeWord): LossKind => {
   if (info.aof_enabled === undefined) return 'disk'
-  if (info.aof_enabled === '1') return examined?.config.appendfsync === 'always' ? 'none' : 'unsynced'
+  if (usesAof(info)) return examined?.config.appendfsync === 'always' ? 'none' : 'unsynced'
   return examined?.config.save === '' ? 'all' : 'snapshot'
 }
