@@ -5,6 +5,7 @@ import { blocks } from '../commands/blocking.js'
 import { changesData } from '../commands/command-table.js'
 import { specOf } from '../commands/spec.js'
 import type { Owner } from '../connection/connector.js'
+import { mayBeHeldOpen } from '../connection/held-open.js'
 import type { Item, Sendable } from '../ioredis/command.js'
 import { aroundResult } from '../ioredis/results.js'
 import type { GateInput } from './failover.js'
@@ -19,6 +20,9 @@ const DRAIN_MS = 500
 
 /** Only the old master's reply shows whether its subscribers have got a message, so that is awaited this many times longer. */
 const MESSAGE_DRAINS = 4
+
+/** Commands that cannot be withdrawn from a paused master wait this long for its refusal. */
+const REFUSAL_MS = 1400
 
 /** How often a replaced master that owes replies is asked whether it has been demoted. */
 const DEMOTION_POLL_MS = 5
@@ -77,6 +81,7 @@ export class Changeover implements Owner {
   #isReplaced = false
   #isFailingOver = false
   #promptUntil = 0
+  #switchedAt: number
   /** How many bytes had arrived when this side of the connection was closed. */
   #halfClosedAt: number | undefined
   /** Whether the last connection has ended in a planned move. */
@@ -88,6 +93,7 @@ export class Changeover implements Owner {
 
   constructor(parts: ChangeoverParts) {
     this.#parts = parts
+    this.#switchedAt = parts.connector.watch.switchedAt
     this.#subscribers = MovingSubscribers.of(parts.connector.watch)
   }
 
@@ -112,9 +118,20 @@ export class Changeover implements Owner {
     if (hasBegun) this.#promptUntil = clock.now() + (isAhead ? PROMPT_MS - reading.behindMs : 0)
     if (hasBegun || (this.#isReplaced && !wasReplaced)) failingOver()
     if (connector.isForMaster) gate.update(input)
+    else void this.#renewAfterSwitch()
     connector.takeBack()
     if (input.connection === 'wrong') void this.#leave('replaced')
     if (connector.hasNews) redis.reconnectNow()
+  }
+
+  /** Sentinel closes a replica's connections when it repoints it, and one that is held open would only fall silent. */
+  async #renewAfterSwitch(): Promise<void> {
+    const { connector, redis } = this.#parts
+    const { socket } = redis
+    if (this.#switchedAt === connector.watch.switchedAt) return
+    this.#switchedAt = connector.watch.switchedAt
+    const isInUse = (): boolean => redis.socket === socket && redis.status === 'ready' && connector.leadsTo === 'right'
+    if (isInUse() && (await mayBeHeldOpen(socket, connector.access)) && isInUse()) this.reconnect()
   }
 
   takenBack(writes: number): void {
@@ -166,7 +183,7 @@ export class Changeover implements Owner {
   }
 
   async #leave(reason: Reason): Promise<void> {
-    const { connector, redis } = this.#parts
+    const { connector, redis, clock, failover } = this.#parts
     const isUnderWay = this.#reason !== undefined
     if (REASONS.indexOf(reason) >= REASONS.indexOf(this.#reason ?? 'replaced')) this.#reason = reason
     if (isUnderWay) return
@@ -177,8 +194,17 @@ export class Changeover implements Owner {
     const first = queues.inFlight.peekFront()
     if (responds && first && (reason === 'refused' || !blocks(first.command))) {
       const drained = this.#drain(1, queues.inFlight.peekBack())
+      const deadline = clock.now() + Math.min(connector.watch.withLatency(REFUSAL_MS), 0.7 * failover.fenceTimeoutMs)
+      let awaitsRefusal = false
+      // Only the end of the connection confirms a withdrawal. A named connection is closed before it can be refused.
+      if (reason === 'replaced' && !redis.options.connectionName)
+        void mayBeHeldOpen(socket, connector.access).then((isHeld) => {
+          awaitsRefusal = isHeld
+        })
       if (reason === 'replaced') void this.#endDrainIfPaused(drained)
       await drained
+      while (awaitsRefusal && !isOver() && socket?.writable && queues.has('in-flight') && clock.now() < deadline)
+        await sleep(clock, DEMOTION_POLL_MS)
     }
     // The caller may be handling a reply, and the rest of that packet is handled first.
     else if (reason !== 'replaced' || this.#isSubscriber) await undefined

@@ -7,6 +7,7 @@ import type { Call } from '../commands/spec.js'
 import type { Access } from '../connection/access.js'
 import { connectTo } from '../connection/connect-to.js'
 import { closeClient } from '../connection/goodbye.js'
+import { mayBeHeldOpen } from '../connection/held-open.js'
 import { JoinedWrites } from '../connection/joined-writes.js'
 import { processWrites } from '../connection/process-writes.js'
 import { Authentication } from '../credentials/authentication.js'
@@ -147,6 +148,11 @@ export class NodeConnection {
       },
     )
     return true
+  }
+
+  /** A failover closes the nodes' connections, and one that is held open would keep its reads until a probe is overdue. */
+  async dropIfHeldOpen(): Promise<void> {
+    if (await mayBeHeldOpen(this.#client.adapter.socket, this.#parts.access)) this.drop()
   }
 
   /** Frees the connection at once. */

@@ -68,8 +68,9 @@ export class ReadNodes {
     this.#unfollow = parts.access.watch.onChange(() => {
       const isSame = sameAddress(master, parts.access.watch.master)
       master = parts.access.watch.master
-      if (!isSame) this.#probe(true)
-      else this.#reconcile(false)
+      if (isSame) return this.#reconcile(false)
+      for (const { connection } of this.#nodes.values()) void connection?.dropIfHeldOpen()
+      this.#probe(true)
     })
     this.#probe(true)
   }

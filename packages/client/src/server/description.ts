@@ -23,6 +23,8 @@ export interface Abilities {
   readonly countsBlockedCallsAtEnd: boolean
   /** The hard limit of a replica's output buffer is at least the size of the backlog, from 7.0. */
   readonly sharesBacklog: boolean
+  /** A connection that the server closes stays open until a running snapshot or rewrite ends, before 7.2. */
+  readonly childHoldsConnections: boolean
 }
 
 /** A server as it described itself when a connection was opened. The optional fields need permission to call INFO. */
@@ -64,6 +66,7 @@ export const abilitiesOf = (version: string | undefined): Abilities => {
     tracksReadsOfScripts: isAtLeast('7.2'),
     countsBlockedCallsAtEnd: isAtLeast('7.2'),
     sharesBacklog: !isBefore('7.0'),
+    childHoldsConnections: isBefore('7.2'),
   }
 }
 

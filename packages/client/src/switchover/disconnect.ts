@@ -3,6 +3,9 @@ import type { Clock } from '../base/clock.js'
 import { sleep } from '../base/sleep.js'
 import { isLabeled } from '../connection/label.js'
 import { HANDOVER_CHANNEL } from '../pubsub/channels.js'
+import { abilitiesOf } from '../server/description.js'
+import { parseInfo } from '../server/info.js'
+import { hasChild } from '../server/persistence.js'
 import type { WritePause } from './write-pause.js'
 
 /**
@@ -97,12 +100,18 @@ export const drainClients = async (
     const due = clients.filter((line) => elapsedMs >= stayMs[kindOf(line, handovers !== 0)])
     return due.length === 0 || (await ask(...killCommands(due))) !== undefined
   }
+  // A client whose connection a child process holds open does not leave, but waits for the refusal.
+  const canLeave = async (): Promise<boolean> => {
+    const fields = parseInfo(String(await ask(['INFO'])))
+    return !(abilitiesOf(fields.redis_version).childHoldsConnections && hasChild(fields))
+  }
 
   while ((await list()) && (has('paused') || has('own')) && isWithin('paused')) await sleep(clock, 20)
   if (!(await isReplica())) return [...refusals]
   pause.abandon()
   if (cutoff === Infinity || !(await killDue(0))) await ask(KILL_NORMAL, KILL_SUBSCRIBERS)
-  while (has('own') && mayWait() && isWithin('own')) await sleep(clock, 20).then(list)
+  if (has('own') && (await canLeave()))
+    while (has('own') && mayWait() && isWithin('own')) await sleep(clock, 20).then(list)
   if (await ask(['CLIENT', 'UNPAUSE'])) onUnpaused()
 
   for (const unpausedAt = clock.now(); ; await sleep(clock, 100)) {

@@ -3,21 +3,23 @@ import { abilitiesOf, describeServer, versionInHello } from '../../../src/server
 
 const address = { host: 'redis', port: 6379 }
 const RECENT = ['pausesWrites', 'mayHaveFieldExpiry']
-const BEFORE_7_2 = ['waitCoversAllWrites', 'splitsReplies']
+const BEFORE_7_2 = ['waitCoversAllWrites', 'splitsReplies', 'childHoldsConnections']
+const SINCE_7_0 = ['hasStrictScripts', 'hasShardChannels', 'sharesBacklog']
 
 it.each([
   ['6.0.20', BEFORE_7_2],
   ['6.2.0', ['pausesWrites', ...BEFORE_7_2]],
-  ['7.0.9', ['pausesWrites', ...BEFORE_7_2, 'hasStrictScripts', 'hasShardChannels']],
-  ['7.2', [...RECENT, 'hasStrictScripts', 'hasShardChannels', 'tracksReadsOfScripts', 'countsBlockedCallsAtEnd']],
-  ['7.2.4', [...RECENT, 'hasStrictScripts', 'hasShardChannels', 'tracksReadsOfScripts', 'countsBlockedCallsAtEnd']],
-  ['7.10.0', [...RECENT, 'hasStrictScripts', 'hasShardChannels', 'tracksReadsOfScripts', 'countsBlockedCallsAtEnd']],
-  ['10.0.0', [...RECENT, 'hasStrictScripts', 'hasShardChannels', 'tracksReadsOfScripts', 'countsBlockedCallsAtEnd']],
-  [undefined, [...RECENT, 'splitsReplies']],
-  ['', [...RECENT, 'splitsReplies']],
-  ['unstable', [...RECENT, 'splitsReplies']],
+  ['7.0.9', ['pausesWrites', ...BEFORE_7_2, ...SINCE_7_0]],
+  ['7.2', [...RECENT, ...SINCE_7_0, 'tracksReadsOfScripts', 'countsBlockedCallsAtEnd']],
+  ['7.2.4', [...RECENT, ...SINCE_7_0, 'tracksReadsOfScripts', 'countsBlockedCallsAtEnd']],
+  ['7.10.0', [...RECENT, ...SINCE_7_0, 'tracksReadsOfScripts', 'countsBlockedCallsAtEnd']],
+  ['10.0.0', [...RECENT, ...SINCE_7_0, 'tracksReadsOfScripts', 'countsBlockedCallsAtEnd']],
+  [undefined, [...RECENT, 'splitsReplies', 'sharesBacklog']],
+  ['', [...RECENT, 'splitsReplies', 'sharesBacklog']],
+  ['unstable', [...RECENT, 'splitsReplies', 'sharesBacklog']],
 ])('gives the abilities of version %j', (version, expected) => {
-  expect(Object.entries(abilitiesOf(version)).flatMap(([name, has]) => (has ? [name] : []))).toEqual(expected)
+  const abilities = Object.entries(abilitiesOf(version)).flatMap(([name, has]) => (has ? [name] : []))
+  expect(new Set(abilities)).toEqual(new Set(expected))
 })
 
 it('reads the version from each form of HELLO', () => {
