@@ -42,7 +42,7 @@ describe.each(['start', 'close'] as const)('%s()', (method) => {
 })
 
 test('stop() ends a server that refuses while it writes its first AOF', async () => {
-  await using cluster = await start({ 'rdb-key-save-delay': '500' })
+  await using cluster = await start({ 'rdb-key-save-delay': '250' })
   await writeFiller(cluster, cluster.master)
   await cluster.command(cluster.master, 'CONFIG', 'SET', 'appendonly', 'yes')
   await cluster.stop(cluster.master)

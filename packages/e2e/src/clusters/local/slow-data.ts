@@ -7,11 +7,11 @@ import { parseInfo } from '../observe.js'
 import { findRedisServer, isRedis6 } from './binary.js'
 
 /** These keys outnumber those of a test's traffic, so the durations stay steady. No traffic uses their database. */
-export const FILLER = { db: 9, keys: 4000 } as const
+export const FILLER = { db: 9, keys: 8000 } as const
 
 const SAVE_MS = 4000
 /** A server that replays its AOF replies only every 1,024 commands, which has to stay well below `down-after`. */
-const LOAD_MS = 1400
+const LOAD_MS = 2000
 
 const microsecondsPerKey = (ms: number): string => String((ms * 1000) / FILLER.keys)
 

@@ -203,6 +203,8 @@ const assemble = async (resources: ClusterResources): Promise<LocalCluster> => {
     sentinels,
     events,
     recorder,
+    // Such a cluster takes long to heal, and each look at it opens connections.
+    ...(hasSlowData(settings.config) && { healthPollMs: 150 }),
     dispose: () => resources.dispose(),
   })
   await waitUntilFormed(cluster, replicas, settings)

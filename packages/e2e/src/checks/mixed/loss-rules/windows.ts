@@ -39,6 +39,9 @@ const crashes = ({ recording: { run, evidence }, cluster }: Facts): readonly Los
     )
       return []
     const { node, at } = line
+    // The restart of a replica that begins an activity permits no loss.
+    if (evidence.some((one) => one.kind === 'played' && one.type === 'begin' && one.at <= at && at <= one.until))
+      return []
     const exit = evidence.filter((one) => one.kind === 'exit').find((one) => one.node === node && one.at >= at)
     // A clean stop becomes a crash if the supervisor is killed, because a service manager then kills the server too.
     if (line.action === 'stop' && !exit?.signal) return []

@@ -6,7 +6,7 @@ import { withSmallBatch } from './draw-simulated.js'
 import type { Plan, Step } from './plan.js'
 
 /** Every write makes the loads longer, so the traffic has its full rate only around the faults. */
-const TRAFFIC = { workers: DEFAULT_WORKERS, calmRestMs: 200 }
+const TRAFFIC = { workers: DEFAULT_WORKERS, calmRestMs: 300 }
 
 /** The replica that these steps hit first, so that faults also reach the node which loads or resyncs. */
 const replicaIn = (steps: readonly Step[]): FaultOf<'begin'>['target'] =>
@@ -20,7 +20,7 @@ export const withSlowData = (plan: Plan): Plan => {
   const steps = plan.steps.map(withSmallBatch).flatMap((step, index, all): readonly Step[] => {
     const previous = all[index - 1]
     if (previous && previous.fault.kind !== 'settle') return [step]
-    const atMs = Math.max(previous?.atMs ?? 0, step.atMs - random.between(100, 700))
+    const atMs = Math.max(previous?.atMs ?? 0, step.atMs - random.between(100, 500))
     const activity = random.pick(ACTIVITIES)
     return [{ atMs, fault: { kind: 'begin', activity, target: replicaIn(all.slice(index)) } }, step]
   })

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest'
 import { activitiesAtFaults } from '../../../../src/checks/mixed/activities.js'
+import { lossWindows } from '../../../../src/checks/mixed/loss-rules/windows.js'
 import { activityOf } from '../../../../src/clusters/activity.js'
 import { sample, schedule } from './schedule.js'
 
@@ -23,4 +24,16 @@ it.each([
   const fault = { kind: 'played', type, fault: type, at, until: at + 1000, on: ['redis-0'] } as const
   const evidence = [sample('redis-1', 5000, 'a', { activity: 'load' }), fault]
   expect(activitiesAtFaults(schedule({ evidence }))).toEqual(activities)
+})
+
+it.each([
+  ['begin', false],
+  ['kill', true],
+] as const)('the restart in a %s step opens the loss window of a crash: %s', (type, opens) => {
+  const evidence = [
+    { kind: 'fault', action: 'kill', node: 'redis-0', at: 5001 },
+    { kind: 'played', type, fault: type, at: 5000, until: 6000, on: ['redis-0'] },
+  ] as const
+  const cluster = { replicas: 1, sentinels: 3, downAfterMs: 1000, failoverTimeoutMs: 4000, persists: true }
+  expect(lossWindows(schedule({ evidence }), cluster).some(({ cause }) => cause === 'master crash')).toBe(opens)
 })
