@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Redis } from '@switchmaster/client'
-import { expect } from 'vitest'
+import { expect, vi } from 'vitest'
 import { type ClientPlace, isPromotion, type LocalCluster, type LocalNode } from '../../../../e2e/src/index.js'
 
 export const DOWN_AFTER_MS = 2500
@@ -11,6 +11,7 @@ const SLACK_MS = 700
 export interface Target {
   readonly cluster: LocalCluster
   readonly master: LocalNode
+  /** With slow data, this is the node that loads or resyncs. */
   readonly replica: LocalNode
   /** The host of both clients. */
   readonly place: ClientPlace
@@ -23,6 +24,8 @@ export interface Target {
 
 export interface Trial {
   readonly config?: Readonly<Record<string, string>>
+  /** Runs first. With slow data, the activity begins between this and the fault. */
+  readonly prepare?: (target: Target) => Promise<unknown>
   readonly inject: (target: Target) => Promise<unknown>
   /** The longest period whose acknowledged writes may be lost. Without one, none may. */
   readonly lossMs?: { readonly default: number; readonly durable?: number }
@@ -37,9 +40,13 @@ const lag = async ({ cluster, master }: Target, replicas: readonly LocalNode[]) 
   await sleep(2 * LAG_MS)
 }
 
-const powerLoss = async (target: Target) => {
-  const { cluster, master, replica } = target
-  await lag(target, [replica])
+const lagAll = (target: Target) => lag(target, target.cluster.replicas)
+const lagOne = (target: Target) => lag(target, [target.replica])
+
+const switchover = ({ place, redis }: Target) => place.run(() => redis.switchover())
+const failover = (target: Target) => target.cluster.failover().then(() => promoted(target))
+
+const powerLoss = async ({ cluster, master }: Target) => {
   const others = [...cluster.replicas, ...cluster.sentinels]
   await Promise.all([master, ...others].map((node) => cluster.killWithScripts(node)))
   await cluster.heal()
@@ -54,25 +61,10 @@ const powerLoss = async (target: Target) => {
 
 /** The trials for each row of the first table in docs/guarantees.md. Writes must resume without any further repair. */
 export const ROWS: Readonly<Record<string, readonly Trial[]>> = {
-  Switchover: [
-    { inject: ({ place, redis }) => place.run(() => redis.switchover()) },
-    {
-      inject: async (target) => {
-        await lag(target, target.cluster.replicas)
-        await target.place.run(() => target.redis.switchover())
-      },
-    },
-  ],
-  'Planned failover': [{ inject: (target) => target.cluster.failover().then(() => promoted(target)) }],
+  Switchover: [{ inject: switchover }, { prepare: lagAll, inject: switchover }],
+  'Planned failover': [{ inject: failover }],
   'Planned failover while all replicas lag': [
-    {
-      inject: async (target) => {
-        await lag(target, target.cluster.replicas)
-        await target.cluster.failover()
-        await promoted(target)
-      },
-      lossMs: { default: LAG_MS + SLACK_MS },
-    },
+    { prepare: lagAll, inject: failover, lossMs: { default: LAG_MS + SLACK_MS } },
   ],
   'A replica or a sentinel fails': [
     {
@@ -93,9 +85,13 @@ export const ROWS: Readonly<Record<string, readonly Trial[]>> = {
   'The master dies and is restarted at once': (['kill', 'killWithScripts'] as const).map((kill) => ({
     // Without an append-only file, a master that kept its role would lose every write.
     config: { appendonly: 'no' },
-    inject: async ({ cluster, master }) => {
-      await cluster.command(master, 'SAVE')
+    prepare: async ({ cluster, master }) => {
+      await cluster.command(master, 'BGSAVE')
+      const persistence = () => cluster.command(master, 'INFO', 'persistence')
+      await vi.waitFor(async () => expect(await persistence()).toContain('rdb_bgsave_in_progress:0'), 30_000)
       await sleep(2 * SLACK_MS)
+    },
+    inject: async ({ cluster, master }) => {
       await cluster[kill](master)
       await cluster.start(master)
     },
@@ -167,7 +163,7 @@ export const ROWS: Readonly<Record<string, readonly Trial[]>> = {
   ],
   // Killed processes leave the page cache intact, so these trials cover the order of the restarts, but not the disk.
   'All servers lose power': [
-    { inject: powerLoss, lossMs: { default: 2000, durable: 2000 } },
-    { inject: powerLoss, config: { appendfsync: 'always' } },
+    { prepare: lagOne, inject: powerLoss, lossMs: { default: 2000, durable: 2000 } },
+    { prepare: lagOne, inject: powerLoss, config: { appendfsync: 'always' } },
   ],
 }

@@ -12,6 +12,8 @@ export type Variant = 'plain' | 'supervisor' | 'pods'
 export interface Layout {
   readonly nodes?: 2
   readonly config?: Settings
+  /** Whether the nodes take seconds to save and to load their data. */
+  readonly slowData?: true
   readonly password?: string
   readonly masterName?: string
   readonly downAfterMs?: number
@@ -47,10 +49,12 @@ export abstract class Deployment<Node extends ClusterNode = ClusterNode> impleme
   /** When the whole cluster last began to start. */
   startedAt = 0
   #isClosed = false
+  readonly #hasSlowData: boolean
   readonly #links = new Map<string, Link>()
   readonly #cleanups: (() => Promise<unknown>)[] = []
 
-  constructor({ masterName = 'mymaster', password }: Layout) {
+  constructor({ masterName = 'mymaster', password, slowData }: Layout) {
+    this.#hasSlowData = slowData === true
     this.masterName = masterName
     this.password = password
   }
@@ -200,7 +204,8 @@ export abstract class Deployment<Node extends ClusterNode = ClusterNode> impleme
   #linkTo({ name, kind, host, port }: Node, timeoutMs: number): Link {
     const password = kind === 'redis' ? this.password : undefined
     const key = [name, password, timeoutMs].join()
-    const link = this.#links.get(key) ?? new Link({ host, port, password, timeoutMs })
+    const closesWhenIdle = this.#hasSlowData && kind === 'redis'
+    const link = this.#links.get(key) ?? new Link({ host, port, password, timeoutMs }, { closesWhenIdle })
     this.#links.set(key, link)
     return link
   }

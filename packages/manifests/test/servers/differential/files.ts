@@ -91,6 +91,10 @@ export const backUp = async (cluster: Hosts, master: ServerProcess): Promise<str
 
 export const dumpOf = (cluster: Deployment, node: ClusterNode): string => join(cluster.dataOf(node), 'dump.rdb')
 
+/** The files of unfinished snapshots, transfers and rewrites. Each can be as large as the data. */
+export const temporaryFilesOf = (cluster: Deployment, node: ClusterNode): string[] =>
+  namesIn(cluster.dataOf(node), /^temp-/)
+
 export const moveDataAway = (cluster: Deployment, node: ClusterNode, to?: string): void => {
   const folder = cluster.dataOf(node)
   const target = to ?? mkdtempSync(join(folder, '../moved-'))

@@ -1,24 +1,25 @@
 import { randomInt } from 'node:crypto'
-import { readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import type { LocalCluster } from '../../../../e2e/src/clusters/local/cluster.js'
 import { resolveLocalOptions } from '../../../../e2e/src/clusters/local/options.js'
 import type { ServerProcess } from '../../../../e2e/src/clusters/local/server-process.js'
+import { shippedConfig } from '../../../../e2e/src/clusters/local/server-scripts.js'
 import { Session } from '../../../../e2e/src/clusters/local/session.js'
+import { slowDataConfig } from '../../../../e2e/src/clusters/local/slow-data.js'
 import { startWithSettings } from '../../../../e2e/src/clusters/local/start.js'
 import type { Settings } from './compare.js'
 import { Deployment, type Layout, REPLY_TIMEOUT_MS, TIMEOUT_MS, TIMERS } from './deployment.js'
 import type { Sources } from './sources.js'
 
-/** The shipped redis.conf with its last `save` rule, and the row's changes. */
-export const settingsOf = (layout: Layout, { compose }: Sources): Settings => {
-  const lines = [...readFileSync(join(compose, 'redis.conf'), 'utf8').matchAll(/^([a-z-]+) (.*)/gm)]
-  return {
-    ...Object.fromEntries(lines.map(([, name, value]) => [name, value])),
-    ...(layout.nodes === 2 && { 'min-replicas-to-write': '0' }),
-    ...layout.config,
-  }
-}
+/** The shipped redis.conf with the row's changes. */
+export const settingsOf = (layout: Layout, { compose }: Sources): Settings => ({
+  ...shippedConfig(join(compose, 'redis.conf')),
+  // The scripts derive this limit unless the operator sets it.
+  'client-output-buffer-limit': 'replica 300mb 0 0',
+  ...(layout.nodes === 2 && { 'min-replicas-to-write': '0' }),
+  ...(layout.slowData && slowDataConfig()),
+  ...layout.config,
+})
 
 /** Servers outside Kubernetes: plain, or with the supervisor and the failover hook. */
 export class Hosts extends Deployment<ServerProcess> {
@@ -41,7 +42,7 @@ export class Hosts extends Deployment<ServerProcess> {
   static async open(variant: Hosts['variant'], layout: Layout, sources: Sources): Promise<Hosts> {
     // On a shared address, another cluster could take the port of a stopped server.
     const host = `127.${randomInt(1, 16)}.${randomInt(256)}.${randomInt(1, 255)}`
-    const { nodes = 3, ...options } = layout
+    const { nodes = 3, slowData: _, ...options } = layout
     const settings = resolveLocalOptions(
       {
         ...TIMERS,

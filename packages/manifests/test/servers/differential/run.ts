@@ -3,6 +3,7 @@ import { messageOf } from '../../../../e2e/src/base/errors.js'
 import { tail } from '../../../../e2e/src/base/text.js'
 import type { ClusterNode } from '../../../../e2e/src/clusters/cluster.js'
 import type { ServerProcess } from '../../../../e2e/src/clusters/local/server-process.js'
+import { writeFiller } from '../../../../e2e/src/clusters/local/slow-data.js'
 import type { Expectation, NodeState, Outcome } from './compare.js'
 import type { Deployment, Layout, Variant } from './deployment.js'
 import { Hosts } from './hosts.js'
@@ -75,6 +76,7 @@ export const runRow = async (row: Row, variant: Variant, sources: Sources): Prom
   await using cluster: Deployment = await (variant === 'pods'
     ? Pods.open(layout, sources)
     : Hosts.open(variant, layout, sources))
+  if (layout.slowData) await writeFiller({ command: cluster.ask.bind(cluster) }, await cluster.settle())
   await cluster.write('old')
   const master = await cluster.master()
   const replicas = cluster.nodes.filter((node) => node !== master) as [ClusterNode, ClusterNode]

@@ -3,14 +3,16 @@ import { copyFileSync, existsSync, mkdtempSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { expect } from 'vitest'
+import { type Activity, activityOf } from '../../../../e2e/src/clusters/activity.js'
 import type { ClusterNode } from '../../../../e2e/src/clusters/cluster.js'
 import { isDisconnect } from '../../../../e2e/src/clusters/link.js'
 import { resolveLocalOptions } from '../../../../e2e/src/clusters/local/options.js'
 import type { ServerProcess } from '../../../../e2e/src/clusters/local/server-process.js'
+import { beginActivity, FILLER } from '../../../../e2e/src/clusters/local/slow-data.js'
 import { startWithSettings } from '../../../../e2e/src/clusters/local/start.js'
 import { BATCH_SIZE } from './compare.js'
 import { type Deployment, REPLY_TIMEOUT_MS } from './deployment.js'
-import { cli, type Disk, dumpOf, edit, eraseDisk, moveDataAway, moveToSmallDisk } from './files.js'
+import { cli, type Disk, dumpOf, edit, eraseDisk, moveDataAway, moveToSmallDisk, temporaryFilesOf } from './files.js'
 import type { Hosts } from './hosts.js'
 import { Pods } from './pods.js'
 
@@ -164,6 +166,29 @@ export const restore = async (cluster: Hosts, backup: string): Promise<void> => 
 /** Makes the node's next snapshots and AOF rewrites take this long for each batch, as with a large data set. */
 export const slowSaves = (cluster: Deployment, node: ClusterNode, seconds: number): Promise<unknown> =>
   cluster.ask(node, 'CONFIG', 'SET', 'rdb-key-save-delay', (seconds * 1e6) / BATCH_SIZE)
+
+/** Resolves when INFO shows the activity. The cluster must have slow data. */
+export const begin = async (cluster: Deployment, activity: Activity, replica: ClusterNode): Promise<void> => {
+  const controls = {
+    nodes: cluster.nodes,
+    master: await cluster.master(),
+    command: cluster.ask.bind(cluster),
+    kill: cluster.crash.bind(cluster),
+    start: cluster.start.bind(cluster),
+  }
+  await beginActivity(controls, activity, replica)
+}
+
+/** Checks that every node ends with all of the slow data, and that the scripts leave no temporary file. */
+export const expectCompleteCopies = async (cluster: Deployment): Promise<void> => {
+  await cluster.settle()
+  for (const node of cluster.nodes) {
+    const isIdle = async () => !activityOf(new Map(Object.entries(await cluster.info(node))))
+    await cluster.until(`${node.name} to finish saving`, isIdle)
+    expect((await cluster.info(node))[`db${FILLER.db}`]).toContain(`keys=${FILLER.keys},`)
+    if (cluster.variant !== 'plain') expect(temporaryFilesOf(cluster, node), node.name).toEqual([])
+  }
+}
 
 export const SMALL_BACKLOG = { 'repl-backlog-size': '16kb' }
 

@@ -3,7 +3,9 @@ import { copyFileSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { expect } from 'vitest'
-import { IS_REDIS_6 } from './deployment.js'
+import { ACTIVITIES } from '../../../../e2e/src/clusters/activity.js'
+import type { ClusterNode } from '../../../../e2e/src/clusters/cluster.js'
+import { type Deployment, IS_REDIS_6 } from './deployment.js'
 import * as files from './files.js'
 import type { Row } from './run.js'
 import * as steps from './steps.js'
@@ -646,6 +648,49 @@ const powerLosses: Row[] = [
   },
 ]
 
+/** `replica` is the node that loads or resyncs. */
+const INTERRUPTIONS: Record<
+  string,
+  (cluster: Deployment, master: ClusterNode, replica: ClusterNode) => Promise<unknown>
+> = {
+  'a replica restarts': (cluster, _master, replica) => steps.restart(cluster, [replica]),
+  'the master restarts': (cluster, master) => steps.restart(cluster, [master]),
+  'the master crashes': steps.crashAndRestart,
+  'the power fails': (cluster) => cluster.powerOff(...cluster.servers).then(() => cluster.startAll()),
+}
+
+const slowData: Row[] = [
+  ...ACTIVITIES.flatMap((activity) =>
+    Object.entries(INTERRUPTIONS).map(
+      ([interruption, interrupt]): Row => ({
+        name: `${interruption} during a ${activity} of slow data`,
+        layout: { slowData: true, config: { appendfsync: 'always' } },
+        data: ['old', 'new'],
+        async everywhere(cluster, master, replica) {
+          await steps.begin(cluster, activity, replica)
+          // The file or the copy that is in progress lacks this batch.
+          await cluster.writeTo(master, 'new')
+          await interrupt(cluster, master, replica)
+          await steps.expectCompleteCopies(cluster)
+        },
+      }),
+    ),
+  ),
+  {
+    name: 'the master crashes during a snapshot of slow data that would outlast down-after',
+    layout: { ...LONG_DOWN_AFTER, slowData: true },
+    data: ['old'],
+    async everywhere(cluster, master, replica) {
+      await steps.slowSaves(cluster, master, 90)
+      await steps.begin(cluster, 'snapshot', replica)
+      await cluster.crash(master)
+      await steps.expectReplaced(cluster, master)
+      await cluster.start(master)
+      await steps.expectCompleteCopies(cluster)
+    },
+  },
+]
+
 export const TABLE: readonly Row[] = [
   restores,
   persistence,
@@ -654,4 +699,5 @@ export const TABLE: readonly Row[] = [
   maintenance,
   crashes,
   powerLosses,
+  slowData,
 ].flat()
