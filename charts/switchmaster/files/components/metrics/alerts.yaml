@@ -34,13 +34,20 @@ groups:
         for: 1m
         labels: { severity: warning }
         annotations: { summary: A sentinel is in TILT mode and does not take part in failovers. }
+      # The link is also down while a replica loads, receives a snapshot or waits for one. A resync that stalls or fails starts over.
       - alert: RedisReplicaWithoutMaster
-        expr: redis_master_link_up == 0
+        expr: |
+          (
+            redis_master_link_up == 0
+            unless on (instance) (redis_loading_dump_file == 1 or redis_master_sync_in_progress == 1)
+            unless on (namespace, cluster) redis_connected_slave_offset_bytes{slave_state="wait_bgsave"}
+          )
+          or (redis_master_link_up == 0 and on (namespace, cluster) increase(redis_replica_resyncs_full[1h]) > 5)
         for: 1m
         labels: { severity: warning }
         annotations: { summary: A replica is disconnected from its master. }
       - alert: RedisReplicaNotPromotable
-        expr: redis_slave_priority == 0
+        expr: redis_slave_priority == 0 unless on (instance) redis_master_link_up == 0
         for: 10m
         labels: { severity: warning }
         annotations: { summary: A replica has not finished its initial sync and cannot be promoted. }

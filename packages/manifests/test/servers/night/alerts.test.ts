@@ -54,6 +54,9 @@ const HEALTHY: Figures = {
 const without = (part: string): Figures =>
   Object.fromEntries(Object.keys(HEALTHY).flatMap((series) => (series.includes(part) ? [[series, undefined]] : [])))
 
+const UNSYNCED: Figures = { [of('redis-1', 'master_link_up')]: 0, [of('redis-1', 'slave_priority')]: 0 }
+const RECEIVING: Figures = { ...UNSYNCED, [of('redis-1', 'master_sync_in_progress')]: 1 }
+
 const FAULTS: ReadonlyArray<readonly [alertAndSeverity: string, when: string, afterS: number, figures: Figures]> = [
   ['RedisNoMaster critical', 'no pod is master', 30, without('role="master"')],
   ['RedisNoMaster critical', 'no exporter is reached', 30, without('instance=')],
@@ -72,6 +75,12 @@ const FAULTS: ReadonlyArray<readonly [alertAndSeverity: string, when: string, af
   ['RedisNoQuorum critical', 'one knows too few', 60, { [of('sentinel-0', 'sentinel_master_ckquorum_status')]: 0 }],
   ['RedisSentinelInTilt warning', 'one is in tilt', 60, { [of('sentinel-0', 'sentinel_tilt')]: 1 }],
   ['RedisReplicaWithoutMaster warning', 'a link is down', 60, { [of('redis-1', 'master_link_up')]: 0 }],
+  [
+    'RedisReplicaWithoutMaster warning',
+    'a resync starts over again and again',
+    120,
+    { ...RECEIVING, [of('redis-0', 'replica_resyncs_full')]: 'rising' },
+  ],
   ['RedisReplicaNotPromotable warning', 'a priority is 0', 600, { [of('redis-1', 'slave_priority')]: 0 }],
   ['RedisPodWithoutServer warning', 'a server is silent', 120, { ...without('redis-1'), [of('redis-1', 'up')]: 0 }],
   ['RedisWritesRefused critical', 'the master has no replica', 30, { [of('redis-0', 'connected_slaves')]: 0 }],
@@ -98,6 +107,12 @@ const FAULTS: ReadonlyArray<readonly [alertAndSeverity: string, when: string, af
 
 const NO_FAULTS: ReadonlyArray<readonly [when: string, figures: Figures]> = [
   ['all is well', {}],
+  ['a replica loads', { ...UNSYNCED, [of('redis-1', 'loading_dump_file')]: 1 }],
+  [
+    'a replica waits for a snapshot',
+    { ...UNSYNCED, [of('redis-0', 'connected_slave_offset_bytes', ',slave_state="wait_bgsave"')]: 0 },
+  ],
+  ['a replica receives a snapshot', RECEIVING],
   ['writes were lost long ago', { [AT_LEAST]: 7, [AT_MOST]: 7, [UNREPLICATED]: 7, [reports('unknown-history')]: 1 }],
   ['a lease holds writes', { [lease('expired')]: 1, [lease('waived')]: 0 }],
   ['there is no maxmemory', { [of('redis-0', 'memory_max_bytes')]: 0 }],
