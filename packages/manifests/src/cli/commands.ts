@@ -89,7 +89,7 @@ const GROUPS: readonly FlagGroup[] = [
       ['--context <name>', 'the kubeconfig context'],
       [
         '--timeout <time>',
-        `how long to wait (default: ${seconds('apply')} for apply, ${seconds('remove')} for delete, otherwise ${seconds('operate')})`,
+        `how long to wait (default: ${seconds('apply')} for apply, ${seconds('remove')} for delete, otherwise ${seconds('operate')}; longer while a load or a resync advances)`,
       ],
     ],
   },

@@ -9,7 +9,6 @@ import { ManifestsError, messageOf } from '../errors.js'
 import { findCluster } from '../operate/live-cluster.js'
 import { OPERATIONS } from '../operate/operations.js'
 import { doing, rehearsing } from '../operate/steps.js'
-import { TIMEOUTS } from '../options/timeouts.js'
 import { kustomization } from '../render/kustomization-of.js'
 import { render } from '../render/render.js'
 import { toYamlDocuments } from '../yaml.js'
@@ -89,7 +88,7 @@ const perform = async (command: CommandName, flags: Flags, surroundings: Surroun
 const operate = async (order: Order, { stdout, signal }: Surroundings): Promise<void> => {
   const say = (line: string) => stdout(printable(`${withConnection(line, order)}\n`))
   const kubeConfig = await loadKubeConfig(order.kubeconfig, order.context)
-  const steps = order.dryRun ? rehearsing(say) : doing(say, order.timeoutMs ?? TIMEOUTS.operate, signal)
+  const steps = order.dryRun ? rehearsing(say) : doing(say, order.timeoutMs, signal)
   await ending(signal, async () => {
     const namespace = namespaceOf(kubeConfig, order.namespace)
     const cluster = await findCluster(await connect(kubeConfig, order.timeoutMs), namespace, order.name, signal)

@@ -22,7 +22,7 @@ export interface ApplyOptions extends RenderOptions {
   readonly createNamespace?: boolean | undefined
   /** Whether to wait until Redis is ready. Default: true. */
   readonly wait?: boolean | undefined
-  /** How long to wait, in milliseconds. Default: 300,000. */
+  /** How long to wait, in milliseconds. Default: 300,000, counted from the last progress of a load or a resync. */
   readonly timeoutMs?: number | undefined
   /** Aborts the operation. Objects that were already applied remain. */
   readonly signal?: AbortSignal | undefined
@@ -130,7 +130,8 @@ export const apply = async (kubeConfig: KubeConfig, options: ApplyOptions = {}):
     for (const object of objects) await carryOut(object)
     if (made) onProgress({ type: 'password-made', name: made.name })
     if (!wait) return { namespace, objects, master: undefined }
-    const { master } = await waitReady(connection, subject, { timeoutMs, before, signal, onProgress })
+    const isExtensible = options.timeoutMs === undefined
+    const { master } = await waitReady(connection, subject, { timeoutMs, isExtensible, before, signal, onProgress })
     return { namespace, objects, master }
   })
 }

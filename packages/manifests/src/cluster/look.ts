@@ -14,7 +14,7 @@ export interface Subject {
   readonly masterName: string
 }
 
-const EXEC_TIMEOUT_MS = 8_000
+export const EXEC_TIMEOUT_MS = 8_000
 
 const statusOf = async (
   connection: Connection,
@@ -50,7 +50,7 @@ export const podsOf = async (
   )
 }
 
-const isRunning = (pod: V1Pod, container: string): boolean =>
+export const isRunning = (pod: V1Pod, container: string): boolean =>
   pod.status?.containerStatuses?.some(({ name, state }) => name === container && state?.running) ?? false
 
 const viewOf = async (connection: Connection, pod: V1Pod, masterName: string): Promise<SentinelView> => {

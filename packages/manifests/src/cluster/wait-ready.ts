@@ -1,6 +1,7 @@
 import type { CoreV1Event } from '@kubernetes/client-node'
 import { ManifestsError, messageOf } from '../errors.js'
 import type { Connection } from './connection.js'
+import { dataProgress } from './data-progress.js'
 import { diagnose, findVerdict } from './diagnose.js'
 import { look, type Subject } from './look.js'
 import { type Check, poll } from './poll.js'
@@ -13,6 +14,8 @@ const DIAGNOSIS_TIMEOUT_MS = 10_000
 /** How long, and who is told. */
 export interface Waiting {
   readonly timeoutMs: number
+  /** Whether the timeout starts again whenever a load or a resync advances. */
+  readonly isExtensible: boolean
   /** The refusals that there were before the objects were applied: they are no news. */
   readonly before: readonly CoreV1Event[]
   readonly signal: AbortSignal
@@ -32,7 +35,7 @@ const notReady = async (connection: Connection, subject: Subject, timeoutMs: num
 export const waitReady = async (
   connection: Connection,
   subject: Subject,
-  { timeoutMs, before, signal, onProgress }: Waiting,
+  { timeoutMs, isExtensible, before, signal, onProgress }: Waiting,
 ): Promise<Ready> => {
   const check = async (): Promise<Check<Ready>> => {
     const readiness = judgeReadiness(await look(connection, subject, signal))
@@ -42,7 +45,9 @@ export const waitReady = async (
     throw new ManifestsError('REFUSED', `Kubernetes cannot start the pods. ${verdict.reason}`)
   }
   const onWaiting = (missing: readonly string[]) => onProgress({ type: 'waiting', for: missing })
-  const outcome = await poll(check, { clock: connection.clock, timeoutMs, everyMs: EVERY_MS, signal, onWaiting })
+  const { clock } = connection
+  const work = dataProgress(connection, subject, signal)
+  const outcome = await poll(check, { clock, timeoutMs, isExtensible, work, everyMs: EVERY_MS, signal, onWaiting })
   if ('missing' in outcome) throw await notReady(connection, subject, timeoutMs, outcome.missing)
   onProgress(outcome.result)
   return outcome.result

@@ -1,6 +1,7 @@
 import { type Clock, systemClock } from '../cluster/clock.js'
-import { type Check, poll } from '../cluster/poll.js'
+import { type Check, poll, type Work } from '../cluster/poll.js'
 import { ManifestsError } from '../errors.js'
+import { TIMEOUTS } from '../options/timeouts.js'
 
 /** How an operation tells what it does, and whether it does it at all. */
 export interface Steps {
@@ -8,7 +9,7 @@ export interface Steps {
   /** Does something that changes the cluster. `what` says it as an order: `scale redis to 0`. */
   readonly change: (what: string, act: () => Promise<unknown>) => Promise<void>
   /** Looks until nothing is missing any more. `missing` says what is, or undefined. */
-  readonly until: (what: string, missing: () => Promise<string | undefined>) => Promise<void>
+  readonly until: (what: string, missing: () => Promise<string | undefined>, work?: Work) => Promise<void>
 }
 
 const EVERY_MS = 1_000
@@ -16,7 +17,7 @@ const EVERY_MS = 1_000
 /** Does everything, and tells it. */
 export const doing = (
   say: (line: string) => void,
-  timeoutMs: number,
+  chosenTimeoutMs: number | undefined,
   signal: AbortSignal,
   clock: Clock = systemClock,
 ): Steps => ({
@@ -26,17 +27,19 @@ export const doing = (
     say(what)
     await act()
   },
-  until: async (what, missing) => {
+  until: async (what, missing, work) => {
+    const timeoutMs = chosenTimeoutMs ?? TIMEOUTS.operate
+    const isExtensible = chosenTimeoutMs === undefined
     const check = async (): Promise<Check<undefined>> => {
       const lacking = await missing()
       return lacking === undefined ? { result: undefined } : { missing: [lacking] }
     }
-    const onWaiting = ([lacking]: readonly string[]) => say(`waiting until ${what}: ${lacking}`)
-    const outcome = await poll(check, { clock, timeoutMs, everyMs: EVERY_MS, signal, onWaiting })
+    const onWaiting = (lacking: readonly string[]) => say(`waiting until ${what}: ${lacking.join('; ')}`)
+    const outcome = await poll(check, { clock, timeoutMs, isExtensible, work, everyMs: EVERY_MS, signal, onWaiting })
     if ('missing' in outcome)
       throw new ManifestsError(
         'NOT_READY',
-        `Timed out after ${timeoutMs / 1000} s waiting until ${what}: ${outcome.missing.join()}.`,
+        `Timed out after ${timeoutMs / 1000} s waiting until ${what}: ${outcome.missing.join('; ')}.`,
       )
   },
 })
