@@ -75,7 +75,7 @@ export const paired = [
   `${CLIENT}/switchover/switchover-{safety,wake}.test.ts`,
   `${CLIENT}/topology/{quarantine,sharing,unused}.test.ts`,
   `${MANIFESTS}/{crash,external,fallback,handover,operator,persistence,restore,restore-conf}.test.ts`,
-  `${MANIFESTS}/{slow-peers,status,straggler,strangers,wake}.test.ts`,
+  `${MANIFESTS}/{slow-data,slow-peers,status,straggler,strangers,wake}.test.ts`,
   `${HARNESS}/{deprecated,final-state,hooks/driver,secure,slow-data,teardown}.test.ts`,
 ]
 
@@ -114,7 +114,7 @@ export const kindAtNight = [
   'packages/manifests/test/kind/overlays/**',
   'packages/manifests/test/kind/helm/**',
   'packages/manifests/test/kind/classic/{images,same-seat,stories}.test.ts',
-  'packages/manifests/test/kind/hold/{cold-start,dns,images,memory,neighbours,nodes,rollout,scale-down,sentinels,size}.test.ts',
+  'packages/manifests/test/kind/hold/{cold-start,dns,full-size,images,memory,neighbours,nodes,rollout,scale-down,sentinels,size}.test.ts',
   'packages/manifests/test/kind/loader.test.ts',
   'packages/e2e/test/kind/{driver,faults,foreign}.test.ts',
 ]

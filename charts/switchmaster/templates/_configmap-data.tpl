@@ -53,6 +53,7 @@ own-settings.sh: {{ .Files.Get "files/base/scripts/own-settings.sh" | toJson }}
 own-settings.txt: {{ .Files.Get "files/base/scripts/own-settings.txt" | toJson }}
 prestop.sh: {{ .Files.Get "files/base/scripts/prestop.sh" | toJson }}
 probe.sh: {{ .Files.Get "files/base/scripts/probe.sh" | toJson }}
+progress.sh: {{ .Files.Get "files/base/scripts/progress.sh" | toJson }}
 redis-conf.sh: {{ .Files.Get "files/base/scripts/redis-conf.sh" | toJson }}
 redis-start.sh: {{ .Files.Get "files/base/scripts/redis-start.sh" | toJson }}
 redis-state.sh: {{ .Files.Get "files/base/scripts/redis-state.sh" | toJson }}

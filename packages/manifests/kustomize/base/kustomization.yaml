@@ -53,6 +53,7 @@ configMapGenerator:
       - scripts/own-settings.txt
       - scripts/prestop.sh
       - scripts/probe.sh
+      - scripts/progress.sh
       - scripts/redis-conf.sh
       - scripts/redis-start.sh
       - scripts/redis-state.sh

@@ -16,6 +16,8 @@ SERVER_PID=$1
 monitor_pod_count=${2:-$REPLICAS}
 settings_recorded=''
 
+# The liveness probe reads this.
+echo "$SERVER_PID" >"$RUN_DIR/server-pid"
 refresh_sentinel_links &
 while server_is_running; do
   await_next_poll
@@ -24,6 +26,7 @@ while server_is_running; do
   rotate_passwords
   renew_certificate
   poll_server
+  track_resync
   track_replica_loss
   [ "$node_role" != slave ] || finish_demotion
   write_readiness

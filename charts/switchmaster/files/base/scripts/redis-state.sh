@@ -2,11 +2,16 @@
 # The steps of monitor-redis.sh. Each compares the running server with the state that it should have, so no event can be missed.
 # Needs core-discovery.sh, core-data.sh, core-switchover.sh, credentials.sh and own-settings.sh.
 
+. "$SCRIPTS/progress.sh"
+
 # What poll_server last read from the server:
 node_role=''            # master, slave, or nothing without a reply.
 node_loading=0          # 1 while it loads its data.
+node_syncing=''         # 1 while it receives a snapshot.
+node_progress=''        # How far a load, a transfer or a child has come.
 node_has_keys=''        # Set unless it is empty.
 node_persisted=''       # Set unless an AOF rewrite is pending or has failed.
+node_rewrite_failed=''  # Set if the last rewrite has failed: to "scheduled" if another one is, and otherwise to "yes".
 node_aof_enabled=''     # 1 if appendonly is on, and 0 if it is off.
 node_replid=''          # Its replication id.
 node_master=''          # A replica's master, as an address.
@@ -24,7 +29,9 @@ monitor_now=0               # The time of the latest poll.
 monitor_readiness=''        # The text for the readiness probe.
 monitor_discovered=''       # Set once a majority of the sentinels has connected.
 monitor_eligible=''         # Set while this pod may be promoted.
-monitor_sync_goal=''        # The master's offset that this replica must reach for that.
+monitor_sync_goal=''        # The master's offset that this replica must reach for that, and 0 once it has.
+monitor_sync_replid=''      # The replication id to which that offset belongs.
+monitor_incomplete=''       # Set until the AOF of a full resync is written.
 monitor_last_role=''        # ROLE MASTER-ADDRESS at the previous poll.
 monitor_last_record=''      # The content of the state file "last".
 monitor_epoch_due=0         # When to ask for the epoch again.
@@ -39,6 +46,8 @@ monitor_pod_count=$REPLICAS # The number of pods for which the server is configu
 
 # This is Sentinel's limit for promoting a replica, plus time for TILT mode or a second vote.
 MAX_LINK_DOWN_SECONDS=$((DOWN_AFTER_MS * 10 / 1000 + 15))
+# The sentinels have found a master down by then, so its silence is more than a fork.
+MAX_SILENCE_SECONDS=$((DOWN_AFTER_MS / 1000 + 5))
 CR=$(printf '\r')
 
 # --- Reading the server ---
@@ -49,14 +58,14 @@ poll_server() {
   fields=$(ask_self INFO | summarize_info "$node_replica_offsets")
   # Without any output, as when the pod is out of memory, the server counts as silent.
   IFS='|' read -r node_role node_loading node_has_keys node_persisted node_replid node_master node_link node_down_for node_offset \
-    node_priority node_replica_count node_replicas node_replica_offsets node_aof_enabled <<END
+    node_priority node_replica_count node_replicas node_replica_offsets node_aof_enabled node_syncing node_rewrite_failed node_progress <<END
 ${fields:-|0||||||-1|0||0||$node_replica_offsets}
 END
 }
 
 # summarize_info REPLICA-OFFSETS: reads INFO, and prints the values of the node_ variables in their order, separated by "|".
 summarize_info() {
-  awk -F: -v OFS='|' -v earlier="$1" '
+  awk -F: -v OFS='|' -v earlier="$1" "$PROGRESS"'
     BEGIN {
       for (n = split(earlier, pair, " "); n; n--) { split(pair[n], part, "="); seen_at[part[1]] = part[2] }
       info["loading"] = info["slave_repl_offset"] = 0
@@ -72,31 +81,66 @@ summarize_info() {
     /^aof_rewrite_(in_progress|scheduled):1/ || (field == "aof_last_bgrewrite_status" && value != "ok") { rewriting = 1 }
     END {
       if (NR && !(info["aof_enabled"] == 1 && rewriting)) persisted = "yes"
+      if (info["aof_last_bgrewrite_status"] == "err") failed = info["aof_rewrite_scheduled"] == 1 ? "scheduled" : "yes"
       for (replica in seen_at) offsets = offsets replica "=" seen_at[replica] " "
       print info["role"], info["loading"], has_keys, persisted, info["master_replid"], master, info["master_link_status"],
         info["master_link_down_since_seconds"], info["slave_repl_offset"], info["slave_priority"], count + 0, replicas " ", offsets,
-        info["aof_enabled"]
+        info["aof_enabled"], info["master_sync_in_progress"], failed, progress()
     }'
 }
 
 # has_current_data: succeeds for a master, and for a replica that is connected to its master.
 has_current_data() { [ "$node_role" = master ] || [ "$node_link" = up ]; }
 
+# has_caught_up: succeeds for a master, and for a replica that has reached its master's offset since it connected. The link is reported
+# as up before the writes that followed the snapshot have arrived.
+has_caught_up() {
+  has_current_data || return 1
+  if [ "$node_role" != master ] && [ "$monitor_sync_goal" != 0 ]; then
+    if [ -z "$monitor_sync_goal" ] || [ "$monitor_sync_replid" != "$node_replid" ]; then
+      monitor_sync_goal=$(replication_of "$node_master" | replication_position)
+      monitor_sync_goal=${monitor_sync_goal#* } monitor_sync_replid=$node_replid
+    fi
+    [ -n "$monitor_sync_goal" ] && [ "$node_offset" -ge "$monitor_sync_goal" ] || return 1
+  fi
+  monitor_sync_goal=0
+}
+
+# track_resync: INFO does not tell the rewrite after a full resync from a routine one, but the files do. Between two attempts there is
+# no such file, but only that rewrite is scheduled again when it fails.
+track_resync() {
+  [ "$node_link" != down ] || monitor_sync_goal=''
+  # No fault is observed during a load, so that time must not count towards one.
+  [ "$node_loading" = 0 ] || monitor_fault=''
+  [ -n "$node_role" ] || return 0
+  if [ -n "$node_persisted" ]; then
+    monitor_incomplete=''
+  elif [ -z "$monitor_incomplete" ] && { [ "$node_rewrite_failed" = scheduled ] || aof_is_incomplete; }; then
+    monitor_incomplete=yes
+  fi
+}
+
 # --- Readiness and state files ---
 
-# write_readiness: writes the file that the readiness probe reads.
+# write_readiness: writes the file that the readiness probe reads. A master with incomplete files holds up a rollout too. Its clients
+# still reach it, because its Services publish unready addresses.
 write_readiness() {
-  case $node_role/$node_link/$node_loading in
-    master//0 | slave/up/0)
-      if sentinels_have_connected; then
-        monitor_readiness="ready $node_role"
-      else
-        monitor_readiness='not ready: no majority of the sentinels has connected yet'
-      fi
-      [ ! -f "$FALLBACK_CONF" ] || monitor_readiness='not ready: redis.conf is unusable, and the server runs with the previous one. The log has the reason'
-      ;;
-    *) monitor_readiness="not ready: ${node_role:-no reply} ${node_link:+with replication link $node_link}" ;;
-  esac
+  if [ "$node_loading" != 0 ] || [ "$node_syncing" = 1 ]; then
+    monitor_readiness="not ready: $node_progress"
+  elif ! has_current_data; then
+    monitor_readiness="not ready: ${node_role:-no reply} ${node_link:+with replication link $node_link}"
+  elif [ -n "$monitor_incomplete" ]; then
+    monitor_readiness="$INCOMPLETE_FILES${node_rewrite_failed:+, and the last AOF rewrite failed}${node_progress:+: $node_progress}"
+  elif ! has_caught_up; then
+    monitor_readiness="not ready: catching up with its master, at offset $node_offset of ${monitor_sync_goal:-an unknown one}"
+  elif ! sentinels_have_connected; then
+    monitor_readiness='not ready: no majority of the sentinels has connected yet'
+  else
+    monitor_readiness="ready $node_role"
+  fi
+  if [ -f "$FALLBACK_CONF" ] && has_current_data; then
+    monitor_readiness='not ready: redis.conf is unusable, and the server runs with the previous one. The log has the reason'
+  fi
   echo "$monitor_readiness" >"$RUN_DIR/state"
 }
 
@@ -138,20 +182,9 @@ record_role_and_epoch() {
 
 # --- Eligibility for promotion ---
 
-# allow_promotion_if_synced: a replica must have reached its master's offset. The link is reported as up shortly before the writes that
-# followed the snapshot have arrived.
 allow_promotion_if_synced() {
-  if [ "$node_role" = master ]; then
-    monitor_eligible=yes
-  elif [ "$node_link" = up ]; then
-    [ -n "$monitor_sync_goal" ] ||
-      monitor_sync_goal=$(ask_node "$node_master" INFO replication |
-        awk -F: '/^master_repl_offset:/ { sub(/\r$/, ""); print $2 }')
-    [ -z "$monitor_sync_goal" ] || [ "$node_offset" -lt "$monitor_sync_goal" ] || monitor_eligible=yes
-  else
-    monitor_sync_goal=''
-  fi
-  [ -n "$monitor_eligible" ] || return 0
+  has_caught_up || return 0
+  monitor_eligible=yes
   if [ "$node_priority" != 100 ]; then
     # The next poll tries again.
     set_priority "$SELF" 100 || { monitor_eligible='' && return; }
@@ -249,7 +282,7 @@ repair_role() {
   local refusal named_at named here
   if is_fenced; then
     [ "$node_role" != master ] || retire_master
-    restart_server 'the pod is fenced'
+    restart_server 'the pod is fenced' || return 0
     # Redis refuses to exit while it cannot save, which is just when an operator wants to inspect the volume.
     if is_redis_6; then ask_self SHUTDOWN NOSAVE; else ask_self SHUTDOWN FORCE; fi
     return
@@ -289,13 +322,18 @@ repair_role() {
       log "replicating from $node_master, but a majority of the sentinels reports $named as master: switching to it"
       replicate_from "$named"
     }
-  elif [ "$node_role" = slave ] && [ -n "$named" ] && [ "$node_down_for" -gt "$MAX_LINK_DOWN_SECONDS" ] && ! node_replies "$named"; then
+  elif [ "$node_role" != slave ] || [ -z "$named" ] || [ "$node_syncing" = 1 ]; then
+    # The server itself ends a transfer that stalls, after repl-timeout.
+    monitor_fault=''
+  elif [ "$node_down_for" -gt $((MAX_LINK_DOWN_SECONDS - MAX_SILENCE_SECONDS)) ] && ! node_replies "$named"; then
     # Sentinels promote no replica whose link has been down for longer than ten times down-after and the master's
     # downtime together. Both grow at the same rate, so a replica that is too old stays too old. A restart resets
     # the link's downtime.
+    track_fault 'too old'
+    [ "$monitor_fault_seconds" -ge "$MAX_SILENCE_SECONDS" ] || return 0
     write_state outlived "$named"
     restart_server "the replication link has been down for $node_down_for s, and the master does not reply"
-  elif [ "$node_role" = slave ] && [ -n "$named" ] && [ "$node_down_for" -lt 0 ] && [ -n "$node_has_keys" ] && ! node_replies "$named"; then
+  elif [ "$node_down_for" -lt 0 ] && [ -n "$node_has_keys" ] && ! node_replies "$named"; then
     # This pod is not eligible for promotion, but may hold the last copy. It waits for its master here, and the state file
     # keeps it from waiting again after the restart.
     track_fault orphaned
@@ -320,7 +358,12 @@ track_fault() {
 }
 
 # restart_server REASON: shuts the server down. The container then restarts, and redis-start.sh decides its role again.
+# Fails while the server writes the AOF of a full resync, without which it would return with older data. The next poll tries again.
 restart_server() {
+  if [ -n "$monitor_incomplete" ] && [ -z "$node_rewrite_failed" ]; then
+    log_once 'WAITING: the server restarts once its AOF is complete'
+    return 1
+  fi
   log "restarting the server: $*"
   track_source_before_stop
   # With SIGTERM, a failed shutdown would go unnoticed.
@@ -328,10 +371,10 @@ restart_server() {
   sleep 1
 }
 
-# refusal_by_master: prints the error, if this replica's master is running and rejects it.
+# refusal_by_master: prints the error, if this replica's master is running and rejects it. One that sends a snapshot has accepted it.
 refusal_by_master() {
   local source
-  [ "$node_role" = slave ] || return 0
+  [ "$node_role" = slave ] && [ "$node_syncing" != 1 ] || return 0
   source=$(name_of "$node_master")
   [ -z "$source" ] || redis_fact "$source" | sed -n 's/^redis [^ ]* [^ ]* refuses //p'
 }
@@ -369,6 +412,8 @@ await_next_poll() {
   else
     sleep 1
     [ -n "$monitor_eligible" ] && [ -n "$node_role" ] || return 0
+    # A rollout waits for the end of these states, which await_change does not see.
+    [ -z "$monitor_incomplete" ] && { [ "$node_link" != up ] || [ "$monitor_sync_goal" = 0 ]; } || return 0
     if is_steady; then await_change 30; else await_change 2; fi
   fi
 }

@@ -2,16 +2,20 @@
 # Decides whether the cluster is healthy. The kubectl plugin runs this in every pod and reports the lines that start with PROBLEM.
 # Needs core-discovery.sh and write-probe.sh.
 
+. "$SCRIPTS/progress.sh"
+
 # The address that the sentinels report as master, and the name of its pod.
 status_address='' status_master=''
 
 # print_status: prints what every pod says, the master, and every problem. Fails if there is a problem.
 print_status() {
-  local reports problems
+  local reports progress problems
   reports=$(pod_reports)
   # A busy node can need more than a second, above all for a TLS handshake.
   case $reports in *' silent'*) reports=$(ASK_TIMEOUT=3 pod_reports) ;; esac
   echo "$reports"
+  progress=$(echo "$reports" | pod_progress | sort)
+  [ -z "$progress" ] || echo "$progress"
   status_address=$(named_master)
   status_master=$(name_of "$status_address")
   [ -z "$status_address" ] || echo "master: $status_master $status_address"
@@ -19,6 +23,7 @@ print_status() {
     service_problems "$reports"
     master_problems
     echo "$reports" | pod_problems
+    file_problems "$progress"
     [ -n "$(pick_sentinel)" ] || echo 'no sentinel can run a failover (no quorum, or TILT mode)'
   )
   [ -n "$problems" ] || return 0
@@ -31,6 +36,25 @@ pod_reports() {
   # The plugin passes the number that the API server has, because a pod sees a changed switch up to a minute later.
   gather 'all_sentinels all_nodes' | awk -v pods="${EXPECTED_REDIS_PODS:-$REPLICAS}" '
     $1 != "replica" && $1 != "rank" && !($1 == "redis" && ($4 == "silent" || $4 == "absent") && substr($2, 7) + 0 >= pods)'
+}
+
+# pod_progress: reads the facts, and prints a line for each server that is working on its data.
+pod_progress() {
+  local name state _
+  while read -r _ name _ state _; do
+    [ "$state" = serves ] || continue
+    ask_redis "$name" INFO </dev/null | awk -v name="$name" "$READ_INFO$PROGRESS"'
+      END {
+        if (progress() != "") print "progress:", name, "is", progress()
+        else if (info["aof_rewrite_scheduled"] == 1) print "progress:", name, "is waiting to rewrite its AOF"
+      }' &
+  done
+}
+
+# file_problems PROGRESS: only a pod itself can tell the rewrite after a resync from a routine one. Its readiness may be a second old.
+file_problems() {
+  read_line "$RUN_DIR/state"
+  case $REPLY/$1 in "$INCOMPLETE_FILES"*"progress: $SELF is "*) echo "$SELF has not yet written the AOF of its last resync" ;; esac
 }
 
 # master_problems: asks the master that the sentinels report. In a joined cluster it may be none of these pods.

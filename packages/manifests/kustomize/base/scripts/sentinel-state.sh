@@ -133,8 +133,6 @@ sentinel_conf() {
   echo "sentinel down-after-milliseconds $MASTER_NAME $((DOWN_AFTER_MS + 1000 * PATIENCE_SECONDS))"
   echo "sentinel failover-timeout $MASTER_NAME $FAILOVER_TIMEOUT_MS"
   [ "$FAILOVER_HOOK" != true ] || printf 'sentinel notification-script %s %s\n' "$MASTER_NAME" "$(quoted "$SCRIPTS/failover-hook.sh")"
-  # A master that restarts in place is not failed over while it loads, unless that takes longer than this.
-  is_redis_6 || echo "sentinel master-reboot-down-after-period $MASTER_NAME 10000"
   secret=$(read_secret password)
   [ -z "$secret" ] || printf 'sentinel auth-pass %s %s\n' "$MASTER_NAME" "$(quoted "$secret")"
   [ ! -f "$2" ] || grep -E "^sentinel (current-epoch|(config|leader)-epoch $MASTER_NAME) " "$2"

@@ -4,7 +4,7 @@ metadata:
   name: redis-rw
   labels: { app.kubernetes.io/name: switchmaster, app.kubernetes.io/component: redis }
 spec:
-  # A master that runs with the previous redis.conf (scripts/own-settings.sh) is unready, and must still get the writes.
+  # A master with incomplete files or the previous redis.conf is unready, and must still get the writes.
   publishNotReadyAddresses: true
   selector: { app.kubernetes.io/name: switchmaster, app.kubernetes.io/component: redis, switchmaster.dev/role: master }
   ports: [{ name: redis, port: 6379, targetPort: redis }]

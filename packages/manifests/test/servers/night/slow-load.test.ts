@@ -6,7 +6,7 @@ import { ScriptedCluster } from '../scripted-cluster.js'
 import type { ScriptedPod } from '../scripted-pod.js'
 
 const KEYS = 1_000
-/** Longer than `down-after` and the ten seconds that sentinels grant a master which restarts. */
+/** Longer than `down-after` and the sentinels' startup grace. */
 const LOADING_MS = 18_000
 
 /** Has everything in one file of which a server reads a part, answers, and reads on. */
@@ -48,4 +48,5 @@ test('a master that loads for long after everybody has ended keeps its place, an
   for (const replica of replicas) replica.start()
   expect(await cluster.healthy(60_000)).toBe(master)
   expect(await master.ask('GET', 'last')).toBe('write')
+  for (const sentinel of cluster.sentinels) expect(sentinel.output()).not.toMatch(/\+reboot master.*\+sdown master/s)
 })

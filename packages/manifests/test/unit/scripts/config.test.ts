@@ -217,6 +217,18 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
     ])
   })
 
+  test("only the user's own setting limits how long a restarted master may load", () => {
+    const line = 'sentinel master-reboot-down-after-period mymaster'
+    const state = put('data/sentinel.conf', `${line} 10000\n`)
+    const limits = (): string[] =>
+      linesOf(SENTINEL, `sentinel_conf 10.0.0.10:6379 ${state}`, environment('sentinel-0')).filter((it) =>
+        it.startsWith(line),
+      )
+    expect(limits()).toEqual([])
+    put('config/sentinel.conf', `${line} 30000`)
+    expect(limits()).toEqual([`${line} 30000`])
+  })
+
   test('a sentinel keeps its epochs and its replicas, and takes all else from the settings', () => {
     put('config/down-after-ms', '7000')
     const state = put(
