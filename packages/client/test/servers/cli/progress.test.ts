@@ -1,4 +1,5 @@
-import { expect, it } from 'vitest'
+import { beforeEach, expect, it } from 'vitest'
+import { findRedisServer, isRedis6 } from '../../../../e2e/src/clusters/local/binary.js'
 import { type LocalCluster, type LocalNode, startLocal } from '../../../../e2e/src/index.js'
 import type { Report } from '../../../src/cli/status/report.js'
 import { diagnosis, switchmaster } from './switchmaster.js'
@@ -6,6 +7,10 @@ import { diagnosis, switchmaster } from './switchmaster.js'
 const SOON = { timeout: 30_000, interval: 100 }
 /** Microseconds for each key, with which a phase outlasts the test. */
 const ENDLESS = 50_000
+
+beforeEach((ctx) => {
+  if (isRedis6(findRedisServer(undefined, process.env))) ctx.skip('Redis 6.2 replies only after each 2 MB of a load')
+})
 
 const start = async (): Promise<LocalCluster> => {
   const config = {
@@ -54,6 +59,8 @@ it('status --ready follows a restarted replica until its AOF is complete, while 
   await untilPhase(redis, replica, 'resync-load')
   expect(await diagnosis(redis.env)).toEqual(['replica-unlinked'])
 
+  // Valkey 9.1 would otherwise reuse the file that it has received, without a rewrite.
+  await redis.command(replica, 'CONFIG', 'SET', 'aof-use-rdb-preamble', 'no')
   await set(replica, 'rdb-key-save-delay', 3000)
   await set(replica, 'key-load-delay', 0)
   await untilPhase(redis, replica, 'rewrite')

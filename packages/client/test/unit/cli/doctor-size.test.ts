@@ -28,7 +28,11 @@ it.each([
 ])('at 4 MB/s, where %s, the buffer is too small: %s', (_, isSmall, info, settings) => {
   const config = { 'repl-backlog-size': `${64 * MB}`, ...settings }
   const at = (bytesPerSecond: number, more = {}) =>
-    findings(masterAt(6379, { info, config: { ...config, ...more }, examined: { bytesPerSecond } }))
+    findings(
+      masterAt(6379, { info, config: { ...config, ...more }, examined: { bytesPerSecond } }),
+      replicaAt(6380, { info }),
+      replicaAt(6381, { info }),
+    )
   expect(at(4 * MB).map(({ code }) => code)).toEqual(isSmall ? ['replica-buffer-small'] : [])
   expect(at(300)).toEqual([])
   for (const { command } of at(4 * MB))

@@ -37,7 +37,7 @@ export const downAfterShort: Check = {
   trigger: `\`down-after-milliseconds\` is below ${SHORTEST_MS}.`,
   severity: 'warning',
   means: 'A brief stall can trigger a failover, and below 1.2 s one crash can cause several.',
-  cure: 'Use 2.5 s on every sentinel, or more if a command, script, fork or stall can block the master for 2 s:',
+  cure: 'Use 2.5 s on every sentinel, or more if a command, script or stall can block the master for 2 s:',
   command: COMMAND,
   find: (observation) => where(observation, (ms) => ms < SHORTEST_MS),
 }
@@ -47,7 +47,7 @@ export const downAfterLong: Check = {
   trigger: `\`down-after-milliseconds\` is above ${LONGEST_MS}, and no slow fork calls for that.`,
   severity: 'warning',
   means: 'After a master crash, write downtime lasts at least this long.',
-  cure: 'Use 2.5 s on every sentinel, or more if a command, script, fork or stall can block the master for 2 s:',
+  cure: 'Use 2.5 s on every sentinel, or more if a command, script or stall can block the master for 2 s:',
   command: COMMAND,
   find: (observation) => where(observation, (ms) => ms > Math.max(LONGEST_MS, 2 * recommendedMs(observation))),
 }
