@@ -7,9 +7,6 @@
 # The server's process, its exit code, and whether a signal has asked it to stop.
 server_pid='' server_exit_code=0 server_stopping=''
 
-# This is the snapshot rule of defaults.conf.
-SHIPPED_SAVE='3600 1'
-
 # start_server CONF-FILE [OPTION...]: sets server_pid. From then on, SIGTERM and SIGINT set server_stopping.
 start_server() {
   local conf="$1"

@@ -98,6 +98,10 @@ expect_ok() {
 # shellcheck disable=SC2016,SC2034 # awk's variables, for the other scripts
 READ_INFO='{ sub(/\r$/, ""); colon = index($0, ":"); info[substr($0, 1, colon - 1)] = substr($0, colon + 1) }'
 
+# This is the snapshot rule of defaults.conf, which is only meant for backups beside an AOF.
+# shellcheck disable=SC2034 # for the other scripts
+SHIPPED_SAVE='3600 1'
+
 # The awk function parse(LINE) sets `setting` and `first`, its first argument, ignoring case, quotes and white space as the server does.
 # shellcheck disable=SC2034 # for the other scripts
 PARSE_SETTING='

@@ -98,7 +98,7 @@ describe.each([64, 170, 171, 8192])('the maxmemory that a pod derives from %iMi'
   const memory = `${mebibytes}Mi`
   const backlog = (bytesTooMany: number): string => {
     const env = { MEMORY_LIMIT_BYTES: String(mebibytes * 2 ** 20), RUN_DIR: '/run/switchmaster', STATE_DIR: '/data' }
-    const derived = shell(['sh'], ['own-settings', 'redis-conf'], 'is_redis_6() { false; }; memory_settings', { env })
+    const derived = shell(['sh'], ['core', 'core-memory'], 'is_redis_6() { false; }; memory_settings', { env })
     return `repl-backlog-size ${Number(/^maxmemory (\d+)/.exec(derived)?.[1]) - 2 ** 20 + bytesTooMany}`
   }
 

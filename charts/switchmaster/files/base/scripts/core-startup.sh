@@ -298,20 +298,26 @@ failover_facts() (
 #   no-sentinel  No sentinel can run a failover.
 choose_failover_sentinel() {
   awk -v only_with_replicas="${1:-0}" -v has_all_writes="${data_is_synchronous:-}" "$SENTINEL_CHOICE"'
-    function is_sure(i, field, address, has_best, sees_best, has_other, misleads) {
+    function is_sure(i, field, address, has_best, sees_best, has_other, misleads, best_seen, has_unsynced, unsynced_seen) {
       for (i = 5; i <= NF; i++) {
         split($i, field, ","); address = field[1]; priority = field[2] + 0; seen = field[3] + 0; age = field[4] + 0
         if (!priority) continue
         if (address in offset && offset[address] == most) {
           has_best = 1
+          if (seen > best_seen) best_seen = seen
           # A failover begins by repeating every poll that is older than a second.
           if (seen == most || age > 1000) sees_best = 1
+        } else if (address in unsynced && unsynced[address] < most) {
+          has_unsynced = 1
+          if (seen > unsynced_seen) unsynced_seen = seen
         } else {
           has_other = 1
           if (!(address in offset) || seen >= most) misleads = 1
         }
       }
       if (most && !has_best) return 0
+      # A replica that still loads or resyncs lacks too much to rely on a repeated poll.
+      if (linked && has_unsynced && unsynced_seen >= best_seen) return 0
       # Without a linked replica, all polls are from after the end of the master, and waiting would change nothing.
       return linked == 0 || (has_best && (!has_other || (sees_best && !misleads)))
     }
@@ -319,6 +325,7 @@ choose_failover_sentinel() {
       link = $3; eligible = $5 > 0
       is_current = link == "up" || link == "down"
       if (is_current) has_replicas = 1
+      if (link == "never") unsynced[$2] = $4 + 0
       consider($2, $5 + 0, $4 + 0, is_current)
       if ((link == "down" || link == "stale") && eligible) { offset[$2] = $4 + 0; if ($4 + 0 > most) most = $4 + 0 }
       next

@@ -19,9 +19,11 @@ own_conf() {
 settings() {
   local yours
   yours=$(own_conf)
-  awk "$PARSE_SETTING"'
+  awk -v hourly="save $SHIPPED_SAVE" "$PARSE_SETTING"'
     { parse($0) }
-    FILENAME == ARGV[1] { yours[setting]; next }
+    FILENAME == ARGV[1] { yours[setting] = first; next }
+    # Without an AOF, the snapshots hold the data, so the more frequent default of the server applies.
+    $0 == hourly && "appendonly" in yours && yours["appendonly"] == "no" { next }
     !(setting in yours)' "$yours" "$CONFIG_DIR/defaults.conf" | drop_unsupported
   # Other scripts search these lines for "NAME ", so each name is printed unquoted and followed by a space. The user's dir is left
   # out, because the server exits at a missing directory even if a later line replaces it.

@@ -68,6 +68,8 @@ run_server() {
   done &
   await_exit_or_signal
   if [ -n "$server_stopping" ]; then shut_down_server; elif [ "$server_exit_code" != 0 ]; then report_crash; fi
+  # A clean stop during the load is no sign of damage, and checking the files would load them twice.
+  [ "$server_exit_code" != 0 ] || rm -f "$STATE_DIR/loading"
   exit "$server_exit_code"
 }
 

@@ -28,6 +28,7 @@ check_until_ok() {
     load_conf "$CONF" && refresh_password self
     problem=$("$2_problem")
     [ -n "$problem" ] || { [ -z "$has_warned" ] || log "the $2 check now passes"; return; }
+    kill -0 "$server_pid" 2>/dev/null || return 0
     log_once "WARNING: $problem"
     seconds=30 has_warned=yes
   done

@@ -13,17 +13,16 @@ const ENDLESS_MICROSECONDS = 600_000_000
 const untilInfo = (cluster: LocalCluster, node: LocalNode, pattern: RegExp) =>
   expect.poll(() => cluster.command(node, 'INFO'), SOON).toMatch(pattern)
 
-const startChild = async (cluster: LocalCluster, command: string) => {
+const writeKey = async (cluster: LocalCluster) => {
   await cluster.command(cluster.master, 'SET', 'key', 'kept')
   await cluster.command(cluster.master, 'WAIT', 2, 0)
-  await cluster.command(cluster.master, 'CONFIG', 'SET', 'rdb-key-save-delay', ENDLESS_MICROSECONDS)
-  await cluster.command(cluster.master, command)
 }
 
-const restart = async (cluster: LocalCluster, node: LocalNode, line: string) => {
-  await cluster.killWithScripts(node)
-  appendFileSync(join(cluster.folder, node.name, 'redis.conf'), `${line}\n`)
-  await cluster.start(node)
+const startChild = async (cluster: LocalCluster, command: string) => {
+  await writeKey(cluster)
+  await untilInfo(cluster, cluster.master, /rdb_bgsave_in_progress:0/)
+  await cluster.command(cluster.master, 'CONFIG', 'SET', 'rdb-key-save-delay', ENDLESS_MICROSECONDS)
+  await cluster.command(cluster.master, command)
 }
 
 test.each(['BGSAVE', ...atNight('BGREWRITEAOF')])(
@@ -55,11 +54,13 @@ test('a failover during a snapshot disconnects the clients of the old master', a
   await expect.poll(() => link.status, SOON).toBe('end')
 })
 
-test('a replica that is stopped during the rewrite after its resync finishes it, and exits', async () => {
-  await using cluster = await start()
+test('a replica that is stopped while it writes its first AOF finishes it, and exits', async () => {
+  await using cluster = await start({ config: { appendonly: 'no' } })
   const node = cluster.replicas[0] as LocalNode
-  await cluster.command(cluster.master, 'SET', 'key', 'kept')
-  await restart(cluster, node, 'rdb-key-save-delay 4000000')
+  await writeKey(cluster)
+  await cluster.command(node, 'CONFIG', 'SET', 'rdb-key-save-delay', 4_000_000)
+  // Most versions do this after a full resync.
+  await cluster.command(node, 'CONFIG', 'SET', 'appendonly', 'yes')
   await untilInfo(cluster, node, /aof_rewrite_in_progress:1/)
   // Without sentinels, the stop does not wait for their next poll.
   await Promise.all(cluster.sentinels.map((sentinel) => cluster.kill(sentinel)))
@@ -71,7 +72,9 @@ test("a replica's buffer follows maxmemory, also after a rewrite, unless the use
   await using cluster = await start({ config: { maxmemory: '13gb', 'repl-backlog-size': '64mb' }, replicas: 1 })
   const node = cluster.replicas[0] as LocalNode
   const limitAfter = async (line: string) => {
-    await restart(cluster, node, line)
+    await cluster.killWithScripts(node)
+    appendFileSync(join(cluster.folder, node.name, 'redis.conf'), `${line}\n`)
+    await cluster.start(node)
     await expect.poll(() => cluster.command(node, 'CONFIG', 'REWRITE'), SOON).toBe('OK')
     const limits = String(await cluster.command(node, 'CONFIG', 'GET', 'client-output-buffer-limit'))
     return Math.round(Number(/(?:slave|replica) (\d+) 0 0/.exec(limits)?.[1]) / 2 ** 20)

@@ -39,6 +39,8 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
   })
 
   test('a setting that stands several times is replaced as a whole', () => {
+    expect(settings('appendonly yes')).toContain('save 3600 1')
+    expect(settings('AppendOnly "no"').filter((line) => /^save/.test(line))).toEqual([])
     expect(settings('Save 900 1', 'save 60 10000').filter((line) => /^save/i.test(line))).toEqual([
       'Save 900 1',
       'save 60 10000',

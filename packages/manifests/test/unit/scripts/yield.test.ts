@@ -56,7 +56,14 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
     ['a preferred replica that is stale', ['stale 10 100', 'down 90 200'], 'a,100,10,5 b,200,90,5', 'worse a'],
     ['a preferred replica that lags', ['down 80 100', 'down 90 200'], 'a,100,80,5 b,200,90,5', 'worse a'],
     ['a preferred replica that is level', ['down 90 100', 'down 90 200'], 'a,100,90,5 b,200,90,5', 'ask S'],
-    ['an empty replica of equal priority', ['never 1 100', 'down 90 100'], 'a,100,1,5 b,100,90,5', 'too-early'],
+    ['an empty replica of equal priority', ['never 1 100', 'down 90 100'], 'a,100,1,5 b,100,90,5', 'ask S'],
+    [
+      'a restart that the sentinel has missed',
+      ['never 1 100', 'down 90 100'],
+      'a,100,50,2000 b,100,50,2000',
+      'too-early',
+    ],
+    ['a restarted replica with a higher offset', ['never 95 100', 'down 90 100'], 'a,100,1,5 b,100,90,5', 'worse a'],
     ['replicas of another master', [], 'a,100,10,200 b,100,20,200', 'no-replicas'],
   ])('after a crash with %s', (_, replicas, seen, verdict) => {
     const input = [...replicas.map((line, i) => `offset ${'ab'[i]} ${line}`), `S fit idle 1 ${seen}`].join('\n')

@@ -1,7 +1,6 @@
-import { readFileSync } from 'node:fs'
 import { Redis } from '@switchmaster/client'
 import { type ClientAdapter, type LocalCluster, readFinalState, startWriters } from '@switchmaster/e2e'
-import { accountFor } from '@switchmaster/e2e/internal'
+import { accountFor, shippedConfig } from '@switchmaster/e2e/internal'
 import { MIN_REPLICAS, SCRIPTS } from '../../../recommended.js'
 import type { Sample } from '../../benchmark.js'
 import { impactOf } from '../faults/impact.js'
@@ -30,12 +29,6 @@ export const SIZED_SCENARIOS: readonly SizedScenario[] = Object.entries(SIZED_FA
 const WRITERS = 2
 /** Each client makes this many writes before and after a fault, which takes about two seconds. */
 const STEADY_WRITES = 200
-
-const CONF = new URL('../../../../../../examples/compose/redis.conf', import.meta.url)
-const shippedConfig = (): Record<string, string> =>
-  Object.fromEntries(
-    [...readFileSync(CONF, 'utf8').matchAll(/^([a-z-]+) (.*)/gm)].map(([, name, value]) => [name, value]),
-  )
 
 const measureScenario = async (
   cluster: LocalCluster,
