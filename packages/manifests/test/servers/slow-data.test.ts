@@ -17,11 +17,14 @@ const delayFor = (seconds: number): number => (seconds * 1_000_000) / KEYS
 const startWithData = async () => {
   const cluster = await ScriptedCluster.prepare({ 'down-after-ms': '300000', 'cure-after-seconds': '300' })
   onTestFinished(() => cluster[Symbol.asyncDispose]())
+  const common = ['rdbcompression no']
   const configure = (...lines: string[]): void =>
-    writeFileSync(join(cluster.config, 'redis.conf'), ['rdbcompression no', ...lines, ''].join('\n'))
+    writeFileSync(join(cluster.config, 'redis.conf'), [...common, ...lines, ''].join('\n'))
   configure()
   for (const pod of cluster.pods) pod.start()
   const master = await cluster.healthy()
+  // With a preamble, Valkey 9.1 makes the master's snapshot its AOF, and needs no rewrite.
+  if (await master.info('valkey_version')) common.push('aof-use-rdb-preamble no')
   await master.ask('EVAL', `for i = 1, ${KEYS} do redis.call('SET', i, string.rep('x', 500)) end`, 0)
   await master.ask('WAIT', 2, 5_000)
   const replica = cluster.nodes.find((node) => node !== master) as ScriptedPod
@@ -60,8 +63,9 @@ const startWithIncompleteReplica = async () => {
   return { ...started, mark }
 }
 
-test('a restarted pod shows its progress, and is ready once its files are complete', LONG, async () => {
+test('a restarted pod shows its progress, and is ready once its files are complete', LONG, async ({ skip }) => {
   const { configure, master, replica, sentinel } = await startWithData()
+  if ((await master.info('redis_version'))?.startsWith('6.')) skip('Redis 6.2 replies only after each 2 MB of a load')
   const bothShow = async (progress: string): Promise<void> => {
     await shows(replica, new RegExp(progress))
     const { output } = await sentinel.run('switchmaster.sh', 'status')
