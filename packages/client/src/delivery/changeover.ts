@@ -21,8 +21,8 @@ const DRAIN_MS = 500
 /** Only the old master's reply shows whether its subscribers have got a message, so that is awaited this many times longer. */
 const MESSAGE_DRAINS = 4
 
-/** Commands that cannot be withdrawn from a paused master wait this long for its refusal. */
-const REFUSAL_MS = 1400
+/** On a connection that a child process holds open, paused commands wait this long for a refusal or for its end. */
+const HELD_OPEN_MS = 1400
 
 /** How often a replaced master that owes replies is asked whether it has been demoted. */
 const DEMOTION_POLL_MS = 5
@@ -191,20 +191,22 @@ export class Changeover implements Owner {
     const isOver = () => redis.socket !== socket || redis.status !== 'ready'
     const responds = !isOver() && (reason !== 'replaced' || connector.watch.oldMasterAnswers)
     if (this.#isSubscriber) this.#subscribers.add(this)
+    let heldOpenUntil = Number.NEGATIVE_INFINITY
+    const isHeldOpen = (): boolean => clock.now() < heldOpenUntil && !isOver() && queues.has('in-flight')
     const first = queues.inFlight.peekFront()
     if (responds && first && (reason === 'refused' || !blocks(first.command))) {
       const drained = this.#drain(1, queues.inFlight.peekBack())
-      const deadline = clock.now() + Math.min(connector.watch.withLatency(REFUSAL_MS), 0.7 * failover.fenceTimeoutMs)
-      let awaitsRefusal = false
-      // Only the end of the connection confirms a withdrawal. A named connection is closed before it can be refused.
-      if (reason === 'replaced' && !redis.options.connectionName)
+      if (reason === 'replaced') {
+        const limitMs = Math.min(connector.watch.withLatency(HELD_OPEN_MS), 0.7 * failover.fenceTimeoutMs)
+        const deadline = clock.now() + limitMs
         void mayBeHeldOpen(socket, connector.access).then((isHeld) => {
-          awaitsRefusal = isHeld
+          if (isHeld) heldOpenUntil = deadline
         })
-      if (reason === 'replaced') void this.#endDrainIfPaused(drained)
+        void this.#endDrainIfPaused(drained)
+      }
       await drained
-      while (awaitsRefusal && !isOver() && socket?.writable && queues.has('in-flight') && clock.now() < deadline)
-        await sleep(clock, DEMOTION_POLL_MS)
+      // A refusal comes sooner than the end of such a connection, but a named one is closed before it can be refused.
+      while (isHeldOpen() && socket?.writable && !redis.options.connectionName) await sleep(clock, DEMOTION_POLL_MS)
     }
     // The caller may be handling a reply, and the rest of that packet is handled first.
     else if (reason !== 'replaced' || this.#isSubscriber) await undefined
@@ -216,6 +218,8 @@ export class Changeover implements Owner {
       this.#halfClosedAt = socket?.bytesRead
       connector.halfClose()
       await this.#drain(0.5)
+      // The server scripts cancel the child that holds the connection open.
+      while (isHeldOpen()) await sleep(clock, DEMOTION_POLL_MS)
       for (let left = MESSAGE_DRAINS; left > 0 && !isOver() && this.#parts.policy.awaitsMessage?.(); left--)
         await this.#drain(1)
     }

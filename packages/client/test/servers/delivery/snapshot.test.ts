@@ -1,3 +1,5 @@
+import { once } from 'node:events'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { type Options, Redis } from '@switchmaster/client'
 import { expect, it, onTestFinished } from 'vitest'
 import { type LocalCluster, type LocalNode, startLocal } from '../../../../e2e/src/index.js'
@@ -55,6 +57,29 @@ it('commands that the old master has paused during a snapshot run once on the ne
   })
   expect(await Promise.all(replies)).toEqual([1, 1, [[null, 1]], 1, 1])
   await expect.poll(() => heard, { timeout: 10_000 }).toEqual(['moved'])
+})
+
+it('a paused write on a named connection is withdrawn when the child ends soon after the demotion', async () => {
+  const { cluster, client } = await start()
+  const { master } = cluster
+  const named = await client({ connectionName: 'orders' })
+  await startSnapshots(cluster)
+  const child = Number([...(await master.log()).matchAll(/Background saving started by pid (\d+)/g)].at(-1)?.[1])
+
+  let reply: Promise<unknown> | undefined
+  let cancelled: Promise<unknown> | undefined
+  await named.switchover({
+    onProgress: ({ type }) => {
+      if (type !== 'paused') return
+      reply = named.incr('n').catch(codeOf)
+      // The supervisor takes about this long, which is more than the client usually waits for the end of a connection.
+      cancelled = once(named.stream, 'finish')
+        .then(() => sleep(400))
+        .then(() => process.kill(child, 'SIGUSR1'))
+    },
+  })
+  expect(await reply).toBe(1)
+  await cancelled
 })
 
 it('replica reads go on when a failover closes their connections during a snapshot', async () => {
