@@ -4,7 +4,8 @@
 
 . "$SCRIPTS/core-memory.sh"
 
-REDIS_BUFFER_LIMIT=$((256 * 1024 * 1024))
+# A derived limit is never below these defaults of Redis.
+MIN_HARD_LIMIT=$((256 * 1024 * 1024)) MIN_SOFT_LIMIT=$((64 * 1024 * 1024))
 
 # available_memory: prints the bytes of the machine, or of this container or service if it has a limit.
 available_memory() {
@@ -22,9 +23,9 @@ replica_buffer_limit() {
   directive=$(printf '%s\n' "$settings" | grep -iE '^client-output-buffer-limit .*(replica|slave)' | tail -n 1 | tr -d "\"'")
   if [ -z "$directive" ]; then
     bytes=$(printf '%s\n' "$settings" | MEMORY_IS_SHARED=yes MEMORY_LIMIT_BYTES=$(available_memory) memory_settings | awk '$2 == "replica" { print $3 }')
-    [ "${bytes:-0}" -gt "$REDIS_BUFFER_LIMIT" ] || bytes=$REDIS_BUFFER_LIMIT
+    [ "${bytes:-0}" -gt "$MIN_SOFT_LIMIT" ] || bytes=$MIN_SOFT_LIMIT
     # The server saves an odd number as it is, and would give a round one a unit.
-    directive="client-output-buffer-limit replica $((bytes | 1)) 0 0"
+    directive="client-output-buffer-limit replica $(((bytes > MIN_HARD_LIMIT ? bytes : MIN_HARD_LIMIT) | 1)) $((bytes | 1)) 60"
     case $derived in *"$directive"*) ;; *) write_state derived "${derived:+$derived$NEWLINE}$directive" 2>/dev/null ;; esac
   fi
   echo "$directive"

@@ -1,6 +1,6 @@
 # shellcheck shell=sh disable=SC2034 # the other scripts use the data_ variables
 # The snapshot and the AOF: which of them a server loads, how current that is, and the conversion after a change of appendonly.
-# This is a part of core-data.sh. Nothing in it overwrites or deletes a data file.
+# This is a part of core-data.sh. Nothing in it overwrites or deletes a file that a server could load.
 
 # The settings dir, dbfilename, appendfilename and appenddirname.
 data_folder=${DATA_DIR:-} data_rdb=dump.rdb data_aof=appendonly.aof data_aof_folder=appendonlydir
@@ -95,7 +95,7 @@ remove_temporary_files() {
   for file in "$data_folder"/temp-*; do
     name=${file##*/} && pid=${name%.*} && pid=${pid##*[-.]}
     case $name in "$data_rdb" | "$data_aof") continue ;; esac
-    printf '%s\n' "$name" | grep -qxE 'temp-([0-9]+\.)?[0-9]+\.rdb|temp-rewriteaof-(bg-)?[0-9]+\.aof' || continue
+    printf '%s\n' "$name" | grep -qxE 'temp-([0-9]+\.)?[1-9][0-9]{0,6}\.rdb|temp-rewriteaof-(bg-)?[0-9]+\.aof' || continue
     # Another server may share the folder.
     # shellcheck disable=SC3013 # dash and BusyBox have -ef
     [ ! "/proc/$pid/cwd" -ef "$data_folder" ] || continue

@@ -35,11 +35,15 @@ sleep_while_running() {
 # --- Stopping ---
 
 # shut_down_server: sets server_exit_code. A server refuses to exit while it writes the AOF of a full resync, or cannot save, and then
-# forgets the request.
+# forgets the request. Each attempt to save blocks it, so that is repeated only every 30 s.
 shut_down_server() {
-  local ticks=0
+  local info ticks=0 due=0
   while kill -0 "$server_pid" 2>/dev/null; do
-    [ $((ticks % 10)) != 0 ] || request_shutdown
+    if [ "$ticks" = "$due" ]; then
+      info=$(ask_redis "$SELF" INFO)
+      request_shutdown "$info"
+      case $info in *aof_rewrite_in_progress:0*) due=$((due + 300)) ;; *) due=$((due + 10)) ;; esac
+    fi
     ticks=$((ticks + 1))
     sleep 0.1
   done
@@ -48,19 +52,20 @@ shut_down_server() {
   kill_server_children
 }
 
+# request_shutdown INFO
 request_shutdown() {
   local reply
-  if final_snapshot_is_useless; then
+  if final_snapshot_is_useless "$1"; then
     reply=$(ask_redis "$SELF" SHUTDOWN NOSAVE)
     case $reply in *NOPERM* | *'unknown command'*) log_once "the stop includes a final snapshot, because SHUTDOWN was refused: $reply" ;; esac
   fi
   kill "$server_pid" 2>/dev/null
 }
 
-# final_snapshot_is_useless: a replica with an AOF never loads that file, and the resync after its start replaces it. A user who has
-# chosen when to save may rely on it, though.
+# final_snapshot_is_useless INFO: a replica with a working AOF never loads that file, and the resync after its start replaces it. A user
+# who has chosen when to save may rely on it, though.
 final_snapshot_is_useless() {
-  case $(ask_redis "$SELF" INFO) in *aof_enabled:1*role:slave*) ;; *) return 1 ;; esac
+  case $1 in *aof_enabled:1*aof_rewrite_scheduled:0*aof_last_bgrewrite_status:ok*aof_last_write_status:ok*role:slave*) ;; *) return 1 ;; esac
   [ "$(ask_redis "$SELF" CONFIG GET save | sed 1d)" = "$SHIPPED_SAVE" ] || return 1
   case $(ask_redis "$SELF" CONFIG GET shutdown-on-sigterm | sed 1d) in '' | default) ;; *) return 1 ;; esac
 }
@@ -88,9 +93,10 @@ kill_server_children() { ! find_server_children || kill -9 $REPLY 2>/dev/null; }
 # cancel_children_after_failovers CONF-FILE: runs until the server exits. Before Redis 7.2, a child also holds open the connections that
 # the server closes. A change of role closes them all, and the clients and sentinels would wait for replies until the child has finished.
 cancel_children_after_failovers() {
-  local children role previous=''
+  local children='' role previous=''
   case $("$SERVER" --version 2>/dev/null) in *' v=6.'* | *' v=7.0.'*) ;; *) return 0 ;; esac
-  while sleep_while_running 1; do
+  while kill -0 "$server_pid" 2>/dev/null; do
+    if [ -n "$children" ]; then sleep 0.3; else sleep 1; fi
     find_server_children
     children=$REPLY
     # A failover rewrites the file, so an idle server need not be asked.
@@ -98,19 +104,32 @@ cancel_children_after_failovers() {
     if [ -z "$children" ] && [ "$RUN_DIR/role-read" -nt "$1" ]; then continue; fi
     role=$(ask_redis "$SELF" ROLE | head -n 1)
     case $role in master | slave) true 2>/dev/null >"$RUN_DIR/role-read" ;; *) continue ;; esac
-    # A server starts an automatic snapshot or rewrite again at once, so the connections must be closed by then.
-    if [ "$role" != "${previous:-$role}" ]; then sleep 0.5 && cancel_children "$children"; fi
+    # The next child starts at once, so the connections must be closed by then.
+    if [ "$role" != "${previous:-$role}" ]; then sleep 0.5 && cancel_children "$children" "$role"; fi
     previous=$role
   done
 }
 
-# cancel_children PROCESS-IDS: the server does not count SIGUSR1 as a failure. The title excludes what a wrapper script has started.
+# cancel_children PROCESS-IDS ROLE: the server does not count SIGUSR1 as a failure, and repeats a rewrite that is due.
 cancel_children() {
-  local pid
+  local pid title _
   for pid in $1; do
     read_line "/proc/$pid/cmdline"
-    case $REPLY in
-      redis-rdb-* | redis-aof-*) kill -USR1 "$pid" && log "cancelled ${REPLY%% *}, which held connections open after the failover" ;;
+    title=${REPLY%% *}
+    case $title/$2 in
+      redis-rdb-bgsave/* | redis-aof-rewrite/slave) ;;
+      # A master's writes are in no usable file until the rewrite after its resync has ended.
+      redis-aof-rewrite/master) ! aof_is_incomplete || continue ;;
+      *) continue ;;
     esac
+    kill -USR1 "$pid" && log "cancelled $title, which held connections open after the failover"
+    [ "$title" = redis-rdb-bgsave ] || continue
+    # A backup may be waiting for this snapshot. The server takes a moment to notice its end.
+    for _ in 1 2 3 4 5; do
+      sleep 0.2
+      REPLY=$(ask_redis "$SELF" BGSAVE SCHEDULE)
+      case $REPLY in Background*) break ;; esac
+    done
+    case $REPLY in *Background*) ;; *) log "WARNING: could not repeat the snapshot: ${REPLY:-no reply}" ;; esac
   done 2>/dev/null
 }

@@ -35,23 +35,26 @@ test.each(['BGSAVE', ...atNight('BGREWRITEAOF')])(
     await startChild(cluster, command)
     await expect.poll(temporaryFiles, SOON).toHaveLength(1)
     const [unfinished] = temporaryFiles()
-    writeFileSync(join(folder, 'temp-backup.rdb'), 'mine')
+    writeFileSync(join(folder, 'temp-20270101.rdb'), 'mine')
 
     await cluster.kill(master)
     expect(await cluster.command(await successorOf(cluster, master), 'GET', 'key')).toBe('kept')
     await cluster.start(master)
     expect(temporaryFiles()).not.toContain(unfinished)
-    expect(temporaryFiles()).toContain('temp-backup.rdb')
+    expect(temporaryFiles()).toContain('temp-20270101.rdb')
   },
 )
 
 test('a failover during a snapshot disconnects the clients of the old master', async () => {
   await using cluster = await start()
-  const link = await openLink((cluster.master as ServerProcess).linkOptions)
+  const { master } = cluster
+  const link = await openLink((master as ServerProcess).linkOptions)
   await startChild(cluster, 'BGSAVE')
   await cluster.command(cluster.master, 'CLIENT', 'PAUSE', 100_000, 'WRITE')
   await cluster.failover()
   await expect.poll(() => link.status, SOON).toBe('end')
+  // A cancelled snapshot is repeated.
+  await expect.poll(() => master.log(), SOON).not.toMatch(/cancelled redis-rdb-bgsave(?!.*Background saving started)/s)
 })
 
 test('a replica that is stopped while it writes its first AOF finishes it, and exits', async () => {
@@ -77,7 +80,7 @@ test("a replica's buffer follows maxmemory, also after a rewrite, unless the use
     await cluster.start(node)
     await expect.poll(() => cluster.command(node, 'CONFIG', 'REWRITE'), SOON).toBe('OK')
     const limits = String(await cluster.command(node, 'CONFIG', 'GET', 'client-output-buffer-limit'))
-    return Math.round(Number(/(?:slave|replica) (\d+) 0 0/.exec(limits)?.[1]) / 2 ** 20)
+    return Math.round(Number(/(?:slave|replica) (\d+)/.exec(limits)?.[1]) / 2 ** 20)
   }
   expect(await limitAfter('')).toBe(64 + 1792)
   expect(await limitAfter('maxmemory 26gb')).toBe(64 + 3584)
