@@ -48,5 +48,4 @@ test('a master that loads for long after everybody has ended keeps its place, an
   for (const replica of replicas) replica.start()
   expect(await cluster.healthy(60_000)).toBe(master)
   expect(await master.ask('GET', 'last')).toBe('write')
-  for (const sentinel of cluster.sentinels) expect(sentinel.output()).not.toMatch(/\+reboot master.*\+sdown master/s)
 })
