@@ -1,6 +1,7 @@
 import { formatAddress, sameAddress } from '../../base/address.js'
 import { isGettingData, progressAsText } from '../cluster/progress.js'
-import type { NodeReport, Report } from '../status/report.js'
+import type { NodeReport } from '../status/node-report.js'
+import type { Report } from '../status/report.js'
 
 const nodesOf = ({ master, replicas }: Report): NodeReport[] => [master, ...replicas]
 

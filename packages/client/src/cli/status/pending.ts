@@ -6,7 +6,7 @@ import { addressOf, infoOf, type Observation, type SentinelSeen } from '../clust
 import { progressAsText } from '../cluster/progress.js'
 import { failingOver } from '../cluster/standing.js'
 import { bytes } from '../quantities.js'
-import type { NodeReport } from './report.js'
+import type { NodeReport } from './node-report.js'
 
 const ofNode = (node: NodeReport, info: Fields, master: Fields): string | false => {
   if (node.progress) return `is ${progressAsText(node.progress)}`

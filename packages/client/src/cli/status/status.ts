@@ -14,7 +14,8 @@ import { bytes, duration } from '../quantities.js'
 import { sentinelsOf, writeOptionsOf } from '../settings.js'
 import type { ExitCode, Surroundings } from '../surroundings.js'
 import { table } from '../table.js'
-import { type NodeReport, type Report, report, type SentinelReport } from './report.js'
+import type { NodeReport } from './node-report.js'
+import { type Report, report, type SentinelReport } from './report.js'
 
 /** The failures that point to the configuration. Any other one may be temporary. */
 const CODES: Readonly<Partial<Record<Layer, ErrorCode>>> = { tls: 'TLS_FAILED', password: 'SENTINEL_AUTH_FAILED' }
