@@ -23,7 +23,7 @@ test('a node keeps saved settings, users and edits until their input changes', a
   expect(read(node.file)).toBe(saved)
 
   edit(node.template, 'min-replicas-max-lag 3', 'MIN-SLAVES-MAX-LAG 5\r')
-  edit(node.template, /^(save 300|tcp-keepalive) .*/gm, '')
+  edit(node.template, /^tcp-keepalive .*/m, 'save 60 10000')
   appendFileSync(node.template, `client-output-buffer-limit slave 0 0 0\nreplicaof ${node.env.MASTER}`)
   expect(await node.restart()).toMatch(/^\d{4}-\d\d-\d\d.* replaced min-replicas-max-lag: 7 -> 5$/m)
   const names = ['min-replicas-max-lag', 'save', 'tcp-keepalive', 'maxmemory', 'appendfsync']
