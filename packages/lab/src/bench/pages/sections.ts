@@ -11,7 +11,7 @@ import { medianOf } from '../statistics.js'
 import { findings, headline } from './findings.js'
 import { paragraph, range } from './prose.js'
 import { faultsOf, type KindResultSets, type LocalResults, type ResultSets } from './results.js'
-import { faultTable, kubernetesTables, memoryTable, replicaKillTable } from './tables.js'
+import { faultTable, fullSizeTable, kubernetesTables, memoryTable, replicaKillTable } from './tables.js'
 
 const machine = ({ date, commit, processors, cpu }: Machine): string =>
   `Measured on ${date} at commit \`${commit}\`, on a shared virtual machine with ${processors} cores (${cpu}).`
@@ -95,6 +95,8 @@ export const sectionsOf = (sets: ResultSets, onKind: KindResultSets): Readonly<R
   'speed-method': speedMethod(sets.speed),
   'losses-method': bullets(faultMethod(sets.losses)),
   'scripts-method': bullets(faultMethod(sets.scripts)),
+  'full-size': fullSizeTable(sets['full-size']),
+  'full-size-method': tableMethod(sets['full-size']),
   'overhead-method': tableMethod(sets.overhead),
   'durable-method': tableMethod(sets.durable),
   kubernetes: kubernetesTables(onKind),

@@ -1,5 +1,6 @@
 import type { Metric } from '../benchmark.js'
 import type { FaultKind } from '../local/faults/scenarios.js'
+import { SIZED_SCENARIOS } from '../local/full-size/full-size.js'
 import { SETS } from '../local/jobs/job.js'
 import { markdownTable } from '../local/measuring/result-table.js'
 import { DURABLE, OURS, PACKAGES, POLLING, TUNED, WITH_WAIT } from '../local/setup/clients.js'
@@ -35,6 +36,22 @@ export const faultTable = (results: Figures, kind: FaultKind): string =>
     ['Downtime', `${kind}-downtime`, 'ms'],
     ['Ran twice', `${kind}-repeated`, 'count'],
   ])
+
+export const fullSizeTable = (results: Figures): string =>
+  markdownTable(
+    ['Fault', 'Three copies', 'Client', 'Downtime', 'Lost', 'Errors'],
+    SIZED_SCENARIOS.flatMap(({ name, fault, size }) => {
+      const cell = (impact: string, unit: Metric['unit'], client?: string): string =>
+        medianAndWorst(figureOf(results, `${name}-${impact}`, client), unit)
+      return clientsOf(results, `${name}-lost`).map((client, index) => [
+        ...(index === 0 ? [`${fault.title}, ${size.label}`, cell('recovery', 'ms')] : ['', '']),
+        labelOf(client),
+        cell('downtime', 'ms', client),
+        cell('lost', 'count', client),
+        cell('errors', 'count', client),
+      ])
+    }),
+  )
 
 export const replicaKillTable = (results: Results): string =>
   byClient(results, [

@@ -55,9 +55,10 @@ export const SETS: Readonly<Record<SetName, ScenarioSet<Kind>>> = {
   overhead: { file: 'docs/benchmarks/overhead.json', kinds: ['loss-cost', 'fleet'] },
   durable: { file: 'docs/benchmarks/durable.json', kinds: ['exactly-once', 'mixed'] },
   scripts: { file: 'docs/benchmarks/scripts.json', kinds: SCRIPT_FAULTS },
+  'full-size': { file: 'docs/benchmarks/full-size.json', kinds: ['full-size'] },
 }
 
-export type SetName = 'published' | 'speed' | 'losses' | 'overhead' | 'durable' | 'scripts'
+export type SetName = 'published' | 'speed' | 'losses' | 'overhead' | 'durable' | 'scripts' | 'full-size'
 
 /** One piece of work for a process of its own. */
 export interface Job extends Selection {

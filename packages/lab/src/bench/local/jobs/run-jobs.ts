@@ -53,6 +53,11 @@ const attempt = async (
   )
 }
 
+const isInProgressLine = ({ kind, rounds }: Job, metric: string): boolean => {
+  if (kind === 'full-size') return metric.endsWith('-recovery')
+  return isFaultKind(kind) ? metric.endsWith('-lost') : !rounds
+}
+
 /** Performs all jobs, one after the other. */
 export const measureAll = async (
   jobs: readonly Job[],
@@ -64,9 +69,7 @@ export const measureAll = async (
     signal.throwIfAborted()
     const result = await attempt(job, say, signal)
     runs.push({ ...job, ...result, load: loadavg()[0] ?? 0 })
-    const shown = result.samples.filter(({ metric }) =>
-      isFaultKind(job.kind) ? metric.endsWith('-lost') : !job.rounds,
-    )
+    const shown = result.samples.filter(({ metric }) => isInProgressLine(job, metric))
     const found = inWords(shown, CLIENTS_COMPARED.metrics) || 'measured'
     say(`${index + 1}/${jobs.length}  ${job.kind}: ${found}${result.remark ? ` (${result.remark})` : ''}`)
   }

@@ -136,7 +136,7 @@ const secondsFor = (job: Job): number => {
     case 'soak':
       return 10 + 3 * failovers
     case 'full-size':
-      return 540
+      return 450
     default:
       return kind satisfies never
   }
