@@ -14,6 +14,7 @@ export { switchmasterWith } from './clients/switchmaster.js'
 export { findRedisServer } from './clusters/local/binary.js'
 export { shippedConfig } from './clusters/local/server-scripts.js'
 export { switchesOf } from './clusters/master.js'
+export { parseInfo } from './clusters/observe.js'
 export {
   causeFailover,
   type FailoverTimes,

@@ -1,6 +1,7 @@
 import { randomInt, randomUUID } from 'node:crypto'
 import type { Redis } from '@switchmaster/client'
 import type { LocalCluster } from '@switchmaster/e2e'
+import { parseInfo } from '@switchmaster/e2e/internal'
 
 const WRITE_BYTES_PER_SECOND = 2_000_000
 
@@ -31,9 +32,8 @@ export const fill = async (
   const setOnAll = (value: string): Promise<unknown> =>
     Promise.all(cluster.nodes.map((node) => cluster.command(node, 'CONFIG', 'SET', 'appendonly', value)))
   const usedBytes = async (): Promise<number> => {
-    const info = await redis.info('memory')
-    const field = (name: string): number => Number(new RegExp(`^${name}:(\\d+)`, 'm').exec(info)?.[1])
-    return field('used_memory') - field('mem_replication_backlog')
+    const info = parseInfo(await redis.info('memory'))
+    return Number(info.get('used_memory')) - Number(info.get('mem_replication_backlog'))
   }
   // The AOF would be rewritten each time that the data doubles.
   await setOnAll('no')
