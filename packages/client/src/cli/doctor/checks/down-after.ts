@@ -56,7 +56,7 @@ export const forkSlow: Check = {
   code: 'fork-slow',
   trigger: 'The last fork of the master or of a promotable replica took at least half of `down-after-milliseconds`.',
   severity: 'warning',
-  means: 'A master replies to nobody while it forks, so a snapshot, an AOF rewrite or a resync can trigger a failover.',
+  means: 'A master does not reply while it forks, so a snapshot, an AOF rewrite or a resync can trigger a failover.',
   cure: 'Keep less data on each node, or allow three times the fork on every sentinel:',
   command: COMMAND,
   find: (observation) => {
