@@ -343,10 +343,11 @@ choose_failover_sentinel() {
 
 # send_failover_request SENTINEL-NAME MASTER-ADDRESS
 send_failover_request() {
-  local answer
+  local answer objector
   # If a server was silent, the replies of the others are seconds old by now.
-  if ! ask_sentinel "$1" SENTINEL MASTER "$MASTER_NAME" | no_election_is_near "$2"; then
-    log "no failover requested: $1 no longer reports $2 as master, or the sentinels are about to hold their own election"
+  objector=$(find_objectors "$1" "$2")
+  if [ -n "$objector" ]; then
+    log "no failover requested: ${objector%%"$NEWLINE"*} no longer reports $2 as master, or the sentinels are about to hold their own election"
     return 0
   fi
   answer=$(ask_sentinel "$1" SENTINEL FAILOVER "$MASTER_NAME")
@@ -355,6 +356,18 @@ send_failover_request() {
     OK | *INPROG*) delay_next_request 5 ;;
     *) delay_next_request 1 ;;
   esac
+}
+
+# find_objectors SENTINEL-NAME MASTER-ADDRESS: prints the sentinels that speak against a request to this one. Any of them can begin an
+# election, and a second leader would promote a second replica. A silent one must not delay the request for long.
+find_objectors() {
+  local name
+  for name in $(sentinel_names); do
+    [ "$name" != "$1" ] || continue
+    ASK_TIMEOUT=0.3 ask_sentinel "$name" SENTINEL MASTER "$MASTER_NAME" |
+      { read -r REPLY && [ "$REPLY" = name ] && ! no_election_is_near "$2" && echo "$name"; } &
+  done
+  ask_sentinel "$1" SENTINEL MASTER "$MASTER_NAME" | no_election_is_near "$2" || echo "$1"
 }
 
 # no_election_is_near ADDRESS: reads SENTINEL MASTER. Succeeds if it still names this address, and the sentinels are neither about to

@@ -83,4 +83,20 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
     const script = 'if no_election_is_near 10.0.0.1:6379; then echo true; else echo false; fi'
     expect(shell(command, ['core-startup'], script, { input })).toBe(`${asks}\n`)
   })
+
+  test.each([
+    ['all have time left', [2500, 2500], true],
+    ['another one is about to begin an election', [4500, 1200], false],
+    ['another one is silent', [2500], true],
+    ['it is silent itself', [undefined, 2500], false],
+  ])('a sentinel gets the request if %s: %j, %s', (_, downAfterMs, isSent) => {
+    const record = 'name\nm\nip\n10.0.0.1\nport\n6379\nlast-ping-sent\n400\ndown-after-milliseconds\n'
+    const env = Object.fromEntries(downAfterMs.map((ms, i) => [`S${i}`, ms ? record + ms : '']))
+    const script = `MASTER_NAME=m; sentinel_names() { echo S0 S1; }; delay_next_request() { :; }
+      ask_sentinel() { if [ "$3" = FAILOVER ]; then echo OK; else printenv "$1"; fi; }
+      send_failover_request S0 10.0.0.1:6379`
+    expect(shell(command, ['core', 'core-startup'], script, { env })).toContain(
+      isSent ? 'asked S0 for a failover: OK' : 'no failover requested',
+    )
+  })
 })
