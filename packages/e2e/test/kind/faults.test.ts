@@ -133,12 +133,11 @@ describe('a pod', () => {
 })
 
 describe('a node', () => {
-  test('that is paused answers nothing until it is resumed', async () => {
+  test('that is lost answers nothing until it is restored', async () => {
     const replica = await onWorker()
-    const node = machineOf(replica)
-    await shared().faults.pauseNode(node)
+    const restore = await shared().loseMachine(replica)
     await expect(shared().command(replica, 'PING')).rejects.toThrow(/timed out/i)
-    await shared().faults.resumeNode(node)
+    await restore()
     await pong(replica)
     await shared().waitHealthy()
   })

@@ -9,7 +9,7 @@ import { type KindContext, type Pod, recordFaultEvent } from './context.js'
 import { faultsOn, type KubernetesFaults } from './faults/kubernetes-faults.js'
 import { rollingRestart, scale, type Workload } from './faults/workloads.js'
 import type { KindNamespace } from './namespace.js'
-import type { KindNode } from './node.js'
+import { type KindNode, machineOf } from './node.js'
 import type { Probe } from './probe.js'
 import { notPromotable } from './promotable.js'
 import type { Servers } from './servers.js'
@@ -95,6 +95,16 @@ export class KindCluster extends SentinelCluster<KindNode> {
 
   resume(node: ClusterNode): Promise<void> {
     return this.faults.resume(this.#known(node))
+  }
+
+  /**
+   * Silences the Kubernetes node of this server, with all its pods and its kubelet. No connection is reset. Resolves with a
+   * function that brings the node back.
+   */
+  async loseMachine(node: ClusterNode): Promise<() => Promise<void>> {
+    const machine = machineOf(this.#known(node))
+    await this.faults.pauseNode(machine)
+    return () => this.faults.resumeNode(machine)
   }
 
   /** Deletes the pod gracefully. Kubernetes recreates it: see {@link start}. */

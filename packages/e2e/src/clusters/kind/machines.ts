@@ -2,7 +2,9 @@ import { HarnessError } from '../../base/errors.js'
 import { isPromotion } from '../events.js'
 import type { KubernetesApi } from './api.js'
 import type { KindCluster } from './cluster.js'
-import type { KindNode } from './node.js'
+import { type KindNode, machineOf } from './node.js'
+
+export { machineOf }
 
 /** Moves the master to the Redis pod `to` by running `switchmaster.sh switchover` in the pod `from` (default: `to`). */
 export const moveMaster = async (cluster: KindCluster, to: string, from: string = to): Promise<void> => {
@@ -17,12 +19,6 @@ export const controlPlane = async ({ core }: KubernetesApi): Promise<string> => 
   const name = items[0]?.metadata?.name
   if (name) return name
   throw new HarnessError('KIND_UNAVAILABLE', 'The cluster has no control plane node.')
-}
-
-/** Returns the Kubernetes node that a pod runs on. */
-export const machineOf = ({ name, kubernetesNode }: KindNode): string => {
-  if (kubernetesNode) return kubernetesNode
-  throw new HarnessError('NODE_STATE', `${name} is not scheduled on a node.`)
 }
 
 /** Those of the servers that are on a worker: on a node that may be taken away. */

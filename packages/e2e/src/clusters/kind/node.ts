@@ -1,5 +1,5 @@
 import type { V1Pod } from '#kubernetes-types'
-import { messageOf } from '../../base/errors.js'
+import { HarnessError, messageOf } from '../../base/errors.js'
 import type { ClusterNode, NodeKind, NodeState } from '../cluster.js'
 import type { KindNamespace } from './namespace.js'
 import type { PodWatch } from './pod-watch.js'
@@ -101,4 +101,10 @@ export class KindNode implements ClusterNode {
   paused(is: boolean): void {
     this.#pausedContainer = is ? this.containerId : undefined
   }
+}
+
+/** Returns the Kubernetes node that a pod runs on. */
+export const machineOf = ({ name, kubernetesNode }: KindNode): string => {
+  if (kubernetesNode) return kubernetesNode
+  throw new HarnessError('NODE_STATE', `${name} is not scheduled on a node.`)
 }
