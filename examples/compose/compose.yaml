@@ -32,7 +32,9 @@ x-sentinel: &sentinel
   command:
     - sh
     - -c
-    - sh /etc/redis/configure.sh sentinel /data/sentinel.conf && exec redis-server /data/sentinel.conf --sentinel
+    - >-
+      sh /etc/redis/configure.sh sentinel /data/sentinel.conf --listener &&
+      exec sh /etc/redis/scripts/hook-listener.sh redis-server /data/sentinel.conf --sentinel
   environment:
     <<: *cluster
     MASTER: &master 172.28.79.10 6379

@@ -1,13 +1,14 @@
 #!/bin/sh
-# Usage: configure.sh redis|sentinel FILE
+# Usage: configure.sh redis|sentinel FILE [--listener]
 #
 # Creates or updates the file that a server starts with. The inputs are redis.conf or sentinel.conf beside this script, the files
 # that it includes, the passwords, and FAILOVER_HOOK (false leaves out the hook).
+# --listener says that hook-listener.sh starts the sentinel. Without it, the hook becomes the notification-script.
 # FILE also holds what the server and its operator have saved, so a directive is replaced only if its input has changed. Comments in
 # FILE record the inputs' checksums, so one rename updates both. Without that record, every input counts as changed.
 # MASTER ("IP PORT") matters only at the first start. On the first master, it is unset or equals SWITCHMASTER_ADDRESS.
 set -eu
-kind=$1 file=$2
+kind=$1 file=$2 option=${3:-}
 folder=$(cd "$(dirname "$0")" && pwd)
 version=$("${SWITCHMASTER_SERVER:-redis-server}" --version 2>/dev/null || valkey-server --version 2>/dev/null || :)
 log_prefix="$(date -u +%Y-%m-%dT%H:%M:%SZ) switchmaster configure:"
@@ -51,8 +52,10 @@ hook() {
     false) return 0 ;;
     *) fail "FAILOVER_HOOK is '$FAILOVER_HOOK'. Set it to true or false." ;;
   esac
+  # The listener gets too few of the events for the script in this variable, so Sentinel runs the hook, which calls it.
+  [ -z "$option" ] || [ -n "${SWITCHMASTER_NOTIFICATION_SCRIPT:-}" ] || return 0
   if printf '%s\n' "$template" | grep -qiE '^sentinel notification-script[[:space:]]+"?mymaster"?[[:space:]]'; then
-    log 'WARNING: no failover hook, because sentinel.conf names a script. Move that to SWITCHMASTER_NOTIFICATION_SCRIPT.'
+    [ -n "$option" ] || log 'WARNING: no failover hook, because sentinel.conf names a script. Move that to SWITCHMASTER_NOTIFICATION_SCRIPT.'
   elif [ -x "$folder/scripts/failover-hook.sh" ]; then
     printf 'sentinel notification-script mymaster %s\n' "$(quoted "$folder/scripts/failover-hook.sh")"
   else
@@ -205,6 +208,7 @@ merge() {
     }'
 }
 
+case $option in '' | --listener) ;; *) fail "unknown option '$option'. The only one is --listener." ;; esac
 password=$(quoted "$REDIS_PASSWORD")
 sentinel_password=$(quoted "$REDIS_SENTINEL_PASSWORD")
 template=$(with_includes "$folder/$kind.conf" 0)

@@ -31,6 +31,7 @@ yield-seconds: "45"
 core-data.sh: {{ .Files.Get "files/base/scripts/core-data.sh" | toJson }}
 core-discovery.sh: {{ .Files.Get "files/base/scripts/core-discovery.sh" | toJson }}
 core-clients.sh: {{ .Files.Get "files/base/scripts/core-clients.sh" | toJson }}
+core-election.sh: {{ .Files.Get "files/base/scripts/core-election.sh" | toJson }}
 core-failover.sh: {{ .Files.Get "files/base/scripts/core-failover.sh" | toJson }}
 core-memory.sh: {{ .Files.Get "files/base/scripts/core-memory.sh" | toJson }}
 core-persistence.sh: {{ .Files.Get "files/base/scripts/core-persistence.sh" | toJson }}
@@ -45,6 +46,7 @@ bootstrap.sh: {{ .Files.Get "files/base/scripts/bootstrap.sh" | toJson }}
 credentials.sh: {{ .Files.Get "files/base/scripts/credentials.sh" | toJson }}
 exporter-password.sh: {{ .Files.Get "files/base/scripts/exporter-password.sh" | toJson }}
 failover-hook.sh: {{ .Files.Get "files/base/scripts/failover-hook.sh" | toJson }}
+hook-listener.sh: {{ .Files.Get "files/base/scripts/hook-listener.sh" | toJson }}
 host.sh: {{ .Files.Get "files/base/scripts/host.sh" | toJson }}
 lib.sh: {{ .Files.Get "files/base/scripts/lib.sh" | toJson }}
 monitor-redis.sh: {{ .Files.Get "files/base/scripts/monitor-redis.sh" | toJson }}

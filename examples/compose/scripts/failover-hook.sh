@@ -1,14 +1,17 @@
 #!/bin/sh
-# Sentinel's notification script for fast and lossless failovers. Install it on every sentinel:
+# Makes failovers fast and lossless. On every sentinel, hook-listener.sh runs it for each event, or else this line does:
 #
 #   sentinel notification-script mymaster /path/to/failover-hook.sh
 #
 # Sentinel chooses and promotes the new master, and the leader's hook takes the other steps (core-failover.sh). Every sentinel's hook
 # checks afterwards that none is left. The hook never unpauses a master: its own pause expires, and a longer one is a switchover's.
 set -u
-[ $# = 2 ] || { echo 'usage: failover-hook.sh EVENT TEXT. Sentinel runs it as its notification-script.' >&2; exit 2; }
+[ $# = 2 ] || { echo 'usage: failover-hook.sh EVENT TEXT. hook-listener.sh or Sentinel runs it.' >&2; exit 2; }
 # Four other events come with +elected-leader, and must not take CPU time from its pause.
-case $1 in +elected-leader | +selected-slave | +switch-master | +monitor) ;; *) [ -n "${SWITCHMASTER_NOTIFICATION_SCRIPT:-}" ] || exit 0 ;; esac
+case $1 in
+  +elected-leader | +selected-slave | +switch-master | -failover-abort-not-elected | +monitor) ;;
+  *) [ -n "${SWITCHMASTER_NOTIFICATION_SCRIPT:-}" ] || exit 0 ;;
+esac
 SCRIPTS=${0%/*}
 [ "$SCRIPTS" != "$0" ] || SCRIPTS=.
 
@@ -20,6 +23,11 @@ MASTER_NAME='' old_master='' new_master=''
 
 ask_old_master() { ask_node "$old_master" "$@"; }
 
+is_from_listener() { [ "${HOOK_CALLER:-}" = listener ]; }
+
+# current_epoch: no command shows it, and the failovers of other masters raise it too.
+current_epoch() { find_conf && conf_value current-epoch 0 && echo "$REPLY"; }
+
 # set_up: loads the libraries and the sentinel's configuration. Sentinel logs exit code 2 and does not retry.
 set_up() {
   LOG_NAME="hook for $MASTER_NAME"
@@ -29,13 +37,10 @@ set_up() {
   # The ACL that Redis documents for Sentinel's user grants the command by this name only.
   REPLICAOF_COMMAND=SLAVEOF
   find_conf || { report_missing_conf; exit 2; }
-  if conf_value logfile && [ -w "$REPLY" ]; then exec >>"$REPLY" 2>&1; fi
-  [ -n "$CLI" ] || { log 'ERROR: neither redis-cli nor valkey-cli is on the PATH. Set SWITCHMASTER_CLI'; exit 2; }
-  conf_value auth-user && host_node_user=$REPLY
-  conf_value auth-pass && host_node_password=$REPLY
-  conf_value sentinel-user && host_sentinel_user=$REPLY
-  conf_value sentinel-pass || conf_value requirepass
-  host_sentinel_password=$REPLY
+  use_sentinel_conf
+  [ -n "$CLI" ] || { log "ERROR: $NO_CLI"; exit 2; }
+  # Sentinel itself runs the hook for this master.
+  if is_from_listener && conf_value notification-script && [ "${REPLY##*/}" = failover-hook.sh ]; then exit 0; fi
   # A pause also blocks the sentinels' connections, so one as long as down-after would start another failover.
   conf_value down-after-milliseconds 30000
   pause_ms=$((REPLY * 9 / 10 < pause_ms ? REPLY * 9 / 10 : pause_ms))
@@ -80,7 +85,7 @@ load_matching() {
   return 1
 }
 
-load_sentinel_conf() { [ -r "$1" ] && load_conf "$1" && conf_value monitor && conf_value notification-script && use_conf 26379; }
+load_sentinel_conf() { [ -r "$1" ] && load_conf "$1" && conf_value monitor && { is_from_listener || conf_value notification-script; } && use_conf 26379; }
 
 # report_missing_conf: only that file names the sentinel's log, and a daemon has no output. So this also writes to the system log,
 # and to a log in a usual place whose last lines have the sentinel's process ID.
@@ -120,11 +125,17 @@ keep_pause_ready() (
     set_up
     conf_value monitor
     master=${REPLY% *}
-    pause_commands "$master" | ask_node "${master% *}:${master#* }" | while read -r reply; do
-      case $reply in OK | '') ;; *) log "WARNING: $master refused a command on the connection for the pause: $reply" ;; esac
-    done
+    # A lost machine never replies, and the next master must not wait for that.
+    pause_commands "$master" | { send_pauses "$master" <&3 & } 3<&0
   done
 )
+
+# send_pauses "HOST PORT": reads pause_commands.
+send_pauses() {
+  ask_node "${1% *}:${1#* }" | while read -r reply; do
+    case $reply in OK | '') ;; *) log "WARNING: $1 refused a command on the connection for the pause: $reply" ;; esac
+  done
+}
 
 # pause_commands "HOST PORT": reads Sentinel's events up to the next +switch-master, and prints the commands for that master.
 pause_commands() {
@@ -148,7 +159,7 @@ lead() {
     *) log "not repointing: the failover to $new_master is no longer in progress"; return ;;
   esac
   # Only a user's script needs the leader's own events, and only the leader knows the renamed commands.
-  [ "$view_script${SWITCHMASTER_NOTIFICATION_SCRIPT:-}" != notification-script ] || view_script=''
+  is_from_listener || [ "$view_script${SWITCHMASTER_NOTIFICATION_SCRIPT:-}" != notification-script ] || view_script=''
   ! conf_value rename-command || view_script=rename-command
   complete_move
   [ $? = 1 ] || return
@@ -173,6 +184,9 @@ follow_up() {
 
 # check_installation: reports at the sentinel's start what would otherwise show only in a failover.
 check_installation() {
+  if is_from_listener && [ -n "${SWITCHMASTER_NOTIFICATION_SCRIPT:-}" ] && ! conf_value notification-script; then
+    log "WARNING: the listener does not run SWITCHMASTER_NOTIFICATION_SCRIPT. Make that script this master's notification-script"
+  fi
   ASK_TIMEOUT=10 read_view "$host_address" || { log "ERROR: cannot query the sentinel at $host_address with the credentials in its configuration file"; exit 2; }
 }
 
@@ -196,6 +210,12 @@ handle() {
       set_up
       follow_up
       ;;
+    -failover-abort-not-elected/5)
+      MASTER_NAME=$3 old_master=$4:$5
+      set_up
+      . "$SCRIPTS/core-election.sh"
+      retry_election "$host_address"
+      ;;
     +monitor/*)
       MASTER_NAME=$3 old_master=${4:-}:${5:-}
       set_up
@@ -206,7 +226,7 @@ handle() {
 }
 
 user_script_pid=''
-if [ -n "${SWITCHMASTER_NOTIFICATION_SCRIPT:-}" ]; then "$SWITCHMASTER_NOTIFICATION_SCRIPT" "$@" & user_script_pid=$!; fi
+if [ -n "${SWITCHMASTER_NOTIFICATION_SCRIPT:-}" ] && ! is_from_listener; then "$SWITCHMASTER_NOTIFICATION_SCRIPT" "$@" & user_script_pid=$!; fi
 set -f
 # shellcheck disable=SC2086 # the text is split into its words
 handle "$1" $2

@@ -39,7 +39,7 @@ const HOOKS_WITHIN_MS = 30_000
 /** Gives late hooks the time to do harm, and pauses the time to expire. The judge decides about a pause that remains. */
 export const awaitHooks = async (cluster: LocalCluster, signal: AbortSignal): Promise<void> => {
   const isOver = async (): Promise<true | undefined> => {
-    if ((cluster.sentinels as readonly ServerProcess[]).some((one) => one.scriptPids().length > 0)) return undefined
+    if ((cluster.sentinels as readonly ServerProcess[]).some((one) => one.hookPids().length > 0)) return undefined
     const paused = await Promise.all((cluster.nodes as readonly ServerProcess[]).map(isPaused))
     return !paused.includes(true) || undefined
   }

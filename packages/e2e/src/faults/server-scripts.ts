@@ -39,7 +39,7 @@ export const signalScripts = async (
   return { at, on: [node.name], detail: `${stopped.size} processes` }
 }
 
-/** Until the end of the round, Sentinel calls a wrapper that runs the hook late, or a second time. */
+/** Until the end of the round, a wrapper runs the hook late, or a second time. */
 export const wrapHook = async (
   { cluster, over }: FaultContext,
   { kind, afterMs }: FaultOf<'delay-hook' | 'repeat-hook'>,
@@ -50,7 +50,7 @@ export const wrapHook = async (
   const wrapper = [
     '#!/bin/sh',
     // Sentinel runs at most 16 scripts at once, so the events that the hook ignores must not wait.
-    `case $1 in +elected-leader | +selected-slave | +switch-master) ;; *) exec ${run} ;; esac`,
+    `case $1 in +elected-leader | +selected-slave | +switch-master | -failover-abort-not-elected) ;; *) exec ${run} ;; esac`,
     ...(kind === 'repeat-hook' ? [`${run} &`] : []),
     `sleep ${afterMs / 1000}`,
     run,

@@ -32,6 +32,7 @@ configMapGenerator:
       - scripts/core-data.sh
       - scripts/core-discovery.sh
       - scripts/core-clients.sh
+      - scripts/core-election.sh
       - scripts/core-failover.sh
       - scripts/core-memory.sh
       - scripts/core-persistence.sh
@@ -45,6 +46,7 @@ configMapGenerator:
       - scripts/credentials.sh
       - scripts/exporter-password.sh
       - scripts/failover-hook.sh
+      - scripts/hook-listener.sh
       - scripts/host.sh
       - scripts/lib.sh
       - scripts/monitor-redis.sh

@@ -99,7 +99,7 @@ spec:
       volumes:
         # In memory, as passwords and keys are in there.
         - { name: run, emptyDir: { medium: Memory, sizeLimit: 64Mi } }
-        # Sentinel executes failover-hook.sh directly. 365 is 0555.
+        # Sentinel executes a notification-script directly. 365 is 0555.
         - name: scripts
           projected:
             defaultMode: 365

@@ -99,8 +99,8 @@ save_role() { ASK_TIMEOUT=5 expect_ok "save the role of $1" ask_twice ask_member
 # shellcheck disable=SC2016 # awk's variables
 READ_SENTINEL='/^(ERR|NOPERM|NOAUTH) / { refusal = $0 } { field = line[NR - 1]; value[field] = line[NR] = $0 }'
 
-# vote_query: prints the command that returns a sentinel's latest vote as DOWN, LEADER and EPOCH. Epoch 0 casts no new vote.
-vote_query() { echo "SENTINEL IS-MASTER-DOWN-BY-ADDR ${old_master%:*} ${old_master##*:} 0 none"; }
+# vote_query [EPOCH CANDIDATE]: prints the command that returns a sentinel's latest vote as DOWN, LEADER and EPOCH. Epoch 0 casts no vote.
+vote_query() { echo "SENTINEL IS-MASTER-DOWN-BY-ADDR ${old_master%:*} ${old_master##*:} ${1:-0} ${2:-none}"; }
 
 # read_view SENTINEL: fails if it does not reply, and otherwise sets:
 #   view_master, view_epoch, view_flags   Its master. The epoch is read first, so that it is never too new for the address.

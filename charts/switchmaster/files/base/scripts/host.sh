@@ -29,6 +29,20 @@ use_conf() {
   host_key_file=$REPLY
 }
 
+# shellcheck disable=SC2034 # for the hook and its listener
+NO_CLI='the failover hook does not run, because neither redis-cli nor valkey-cli is on the PATH. Set SWITCHMASTER_CLI'
+
+# use_sentinel_conf: also takes the credentials from a sentinel's loaded configuration, and sends the output to its log.
+use_sentinel_conf() {
+  use_conf 26379
+  if conf_value logfile && [ -w "$REPLY" ]; then exec >>"$REPLY" 2>&1; fi
+  conf_value auth-user && host_node_user=$REPLY
+  conf_value auth-pass && host_node_password=$REPLY
+  conf_value sentinel-user && host_sentinel_user=$REPLY
+  conf_value sentinel-pass || conf_value requirepass
+  host_sentinel_password=$REPLY
+}
+
 # ask_as USER PASSWORD ADDRESS [COMMAND...]
 ask_as() {
   local user="$1" password="$2" address="$3"

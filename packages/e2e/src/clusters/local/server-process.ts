@@ -10,7 +10,7 @@ import type { ClusterNode, KillSignal, NodeKind, NodeState } from '../cluster.js
 import type { EventLog } from '../events.js'
 import { Link, type LinkOptions } from '../link.js'
 import { mergeEnv } from './preload.js'
-import { programOf, Session } from './session.js'
+import { invocationOf, programOf, Session } from './session.js'
 
 /**
  * What a server wrote that does not take its configuration, as a sentence: an option that came with a later version, for
@@ -54,6 +54,8 @@ export interface ProcessSpec {
   readonly hasSlowData?: boolean
   /** The script that runs the server as its child. */
   readonly supervisor?: string | undefined
+  /** The script that starts a sentinel beside the hook's listener. */
+  readonly listener?: string | undefined
   readonly link: LinkOptions
   readonly reaper: Reaper
   readonly events: EventLog
@@ -128,10 +130,16 @@ export class ServerProcess implements LocalNode {
     return this.#latest?.session
   }
 
-  /** The processes of the supervisor or of the running hooks, without the server and its forks. */
+  /** The processes of the supervisor, or of the listener and the running hooks, without the server and its forks. */
   scriptPids(): readonly number[] {
     const server = realpathSync(this.#spec.redisServer)
     return this.session?.pids().filter((pid) => pid !== this.pid && programOf(pid) !== server) ?? []
+  }
+
+  /** The scripts of a sentinel without its listener, which never ends. */
+  hookPids(): readonly number[] {
+    const isHook = (pid: number): boolean => /HOOK_CALLER=|failover-hook\.sh/.test(invocationOf(pid))
+    return this.#spec.listener ? this.scriptPids().filter(isHook) : this.scriptPids()
   }
 
   get state(): NodeState {
@@ -271,11 +279,12 @@ export class ServerProcess implements LocalNode {
   }
 
   #spawn(): Running {
-    const { redisServer, supervisor, hasScripts, folder, reaper, events } = this.#spec
+    const { redisServer, supervisor, listener, hasScripts, folder, reaper, events } = this.#spec
     // A file rather than a pipe: nobody has to read it for the server to go on, and it survives the reader.
     const output = openSync(this.#path('output.log'), 'a')
     const serverArgs = [this.#path('redis.conf'), ...(this.kind === 'sentinel' ? ['--sentinel'] : [])]
-    const [program, args] = supervisor ? ['sh', [supervisor, ...serverArgs]] : [redisServer, serverArgs]
+    const script = supervisor ? [supervisor] : listener && [listener, redisServer]
+    const [program, args] = script ? ['sh', [...script, ...serverArgs]] : [redisServer, serverArgs]
     const env = mergeEnv(process.env, this.#spec.env)
     // A session of its own, so that Ctrl-C in a terminal reaches the test run and not its servers.
     const child = spawn(program, args, { cwd: folder, env, stdio: ['ignore', output, output], detached: true })

@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
 export const HOOK = 'failover-hook.sh'
+export const LISTENER = 'hook-listener.sh'
 export const SUPERVISOR = 'supervise.sh'
 
 const PACKAGE = fileURLToPath(new URL('../../..', import.meta.url))
@@ -29,7 +30,8 @@ export const shippedConfig = (file: string = shippedConfFile()): Record<string, 
 /** The folder with a cluster's own copy of the scripts. */
 export const scriptsIn = (clusterFolder: string): string => join(clusterFolder, 'scripts')
 
-const isPortable = (name: string): boolean => [HOOK, 'host.sh'].includes(name) || /^(core|supervise).*\.sh$/.test(name)
+const isPortable = (name: string): boolean =>
+  [HOOK, LISTENER, 'host.sh'].includes(name) || /^(core|supervise).*\.sh$/.test(name)
 
 /** Copies the scripts that need no Kubernetes. It makes them executable, because a package does not keep file modes. */
 export const copyScripts = async (from: string, to: string): Promise<void> => {

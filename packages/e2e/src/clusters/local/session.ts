@@ -24,6 +24,15 @@ export const programOf = (pid: number): string | undefined => {
   }
 }
 
+/** The arguments and the initial environment of a live process, or an empty text. */
+export const invocationOf = (pid: number): string => {
+  try {
+    return ['cmdline', 'environ'].map((file) => readFileSync(`/proc/${pid}/${file}`, 'utf8')).join('')
+  } catch {
+    return ''
+  }
+}
+
 /**
  * A detached child process and all its descendants, also after the child has exited. A process group would miss some of
  * them, because `timeout` makes a group of its own.

@@ -1,7 +1,9 @@
+import { existsSync } from 'node:fs'
 import { mkdtemp } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { HarnessError } from '../../base/errors.js'
+import { until } from '../../base/wait.js'
 import { Reaper } from '../../processes/reaper.js'
 import { asTheyLie, type Certificates, makeCertificates, TLS_FOLDER } from '../certificates.js'
 import type { NodeKind } from '../cluster.js'
@@ -18,7 +20,7 @@ import { freePorts } from './ports.js'
 import { buildPreload, mergeEnv } from './preload.js'
 import { Recorder } from './recorder.js'
 import { type LocalServer, ServerProcess } from './server-process.js'
-import { copyScripts, HOOK, SUPERVISOR, scriptsIn } from './server-scripts.js'
+import { copyScripts, HOOK, LISTENER, SUPERVISOR, scriptsIn } from './server-scripts.js'
 import { hasSlowData } from './slow-data.js'
 import { SLOW_DISK } from './slow-disk.js'
 
@@ -65,6 +67,11 @@ class ClusterResources {
       this.#sentinels.push(await this.#addressOf(`sentinel-${index}`))
   }
 
+  /** The scripts of an earlier release have no listener, and Sentinel runs their hook. */
+  get listener(): string | undefined {
+    return [join(this.scripts, LISTENER)].find(existsSync)
+  }
+
   async prepareSlowDisk(): Promise<void> {
     const library = join(this.folder, 'slow-disk.so')
     await buildPreload(SLOW_DISK, library, [this.settings.redisServer])
@@ -92,6 +99,7 @@ class ClusterResources {
       hasScripts: hooks !== undefined,
       hasSlowData: kind === 'redis' && hasSlowData(this.settings.config),
       supervisor: hooks && kind === 'redis' ? supervisor : undefined,
+      listener: kind === 'sentinel' ? this.listener : undefined,
     })
     if (this.#isDisposed) throw new HarnessError('CLOSED', `The start was abandoned before ${name} started.`)
     this.processes.add(process)
@@ -132,7 +140,8 @@ class ClusterResources {
       TMPDIR: this.folder,
       ...(this.network && { LD_PRELOAD: this.#bindSource, E2E_SOURCE_ADDRESS: listening.host }),
     }
-    if (kind === 'sentinel') return { ...shared, SWITCHMASTER_SENTINEL_CONF: join(folder, 'redis.conf') }
+    if (kind === 'sentinel')
+      return { ...shared, FAILOVER_HOOK: undefined, SWITCHMASTER_SENTINEL_CONF: join(folder, 'redis.conf') }
     return {
       ...shared,
       SWITCHMASTER_ADDRESS: hostAndPort(publicAddress(listening)),
@@ -165,6 +174,16 @@ class ClusterResources {
   }
 }
 
+/** An event before the subscription would run no hook. The listener also logs if the sentinel refuses it. */
+const waitForListener = (sentinel: ServerProcess, timeoutMs: number): Promise<true> =>
+  until(
+    async () =>
+      (await sentinel.log()).includes(' hook listener: ') ||
+      String(await sentinel.ask('CLIENT', 'LIST')).includes('name=switchmaster-hook ') ||
+      undefined,
+    { timeoutMs, everyMs: 20, what: `the hook's listener on ${sentinel.name}` },
+  )
+
 const assemble = async (resources: ClusterResources): Promise<LocalCluster> => {
   const { settings, folder, events, recorder } = resources
   if (settings.network === 'proxied') resources.network = await Network.open()
@@ -175,7 +194,7 @@ const assemble = async (resources: ClusterResources): Promise<LocalCluster> => {
   }
   if (settings.hasSlowDisk) await resources.prepareSlowDisk()
   if (settings.hooks) await resources.prepareHooks(settings.hooks)
-  const hook = settings.hooks && join(resources.scripts, HOOK)
+  const hook = settings.hooks && !resources.listener ? join(resources.scripts, HOOK) : undefined
   const { certificates } = resources
   // The master first: a replica that finds nobody at its first try waits a second before the next.
   const master = await resources.launch('redis', 0, (address) => dataConfig(address, undefined, settings, certificates))
@@ -190,6 +209,7 @@ const assemble = async (resources: ClusterResources): Promise<LocalCluster> => {
         const configure = (address: Listening) => sentinelConfig(address, master, settings, certificates, hook)
         const sentinel = await resources.launch('sentinel', index, configure)
         await recorder.attach(sentinel)
+        if (resources.listener) await waitForListener(sentinel, settings.startTimeoutMs)
         return sentinel
       }),
     ),

@@ -49,21 +49,27 @@ test("a hook shares its sentinel's partition, survives its death, and ends with 
   })
   const sentinel = cluster.sentinels[0] as ServerProcess
   const wait = { timeoutMs: 30_000, what: 'the hook' }
-  await until(() => sentinel.scriptPids().length === 0 || undefined, wait)
+  await until(() => sentinel.hookPids().length === 0 || undefined, wait)
   const pings = [sentinel, ...cluster.nodes].map(
     ({ name, host, port }) => `"$SWITCHMASTER_CLI" -h ${host} -p ${port} PING ${name} >>replies`,
   )
-  const hook = ['#!/bin/sh', '[ "$1" = +set ] || exit 0', ...pings, 'mv replies reached', 'timeout 100 sleep 100\n']
+  const hook = [
+    '#!/bin/sh',
+    'case $2 in *other*) ;; *) exit ;; esac',
+    ...pings,
+    'mv replies reached',
+    'timeout 100 sleep 100\n',
+  ]
   await writeFile(join(scriptsIn(cluster.folder), HOOK), hook.join('\n'))
   // A connection that came from no node would pass this partition.
   await cluster.isolate(sentinel, { from: cluster.master, how: 'reset' })
   await cluster.delay(sentinel, sentinel, 600_000)
-  await cluster.command(sentinel, 'SENTINEL', 'SET', cluster.masterName, 'parallel-syncs', 1)
+  await cluster.command(sentinel, 'SENTINEL', 'MONITOR', 'other', cluster.master.host, cluster.master.port, 1)
   const reached = await until(() => readFile(join(cluster.folder, sentinel.name, 'reached'), 'utf8'), wait)
   expect(reached).toBe('sentinel-0\nredis-1\n')
 
   await cluster.kill(sentinel)
-  expect(sentinel.scriptPids()).not.toEqual([])
+  expect(sentinel.hookPids()).not.toEqual([])
   await cluster.close()
   expect(sentinel.scriptPids()).toEqual([])
 })

@@ -173,7 +173,7 @@ load_conf() {
         name = tolower(take_word())
         if (name == "sentinel") {
           name = tolower(take_word())
-          if (name !~ /^sentinel-/ && take_word() != ENVIRON["MASTER_NAME"]) continue
+          if (name !~ /^(sentinel-|current-epoch)/ && take_word() != ENVIRON["MASTER_NAME"]) continue
         }
         sub(/^slave/, "replica", name)
         sub(/^primary/, "master", name)

@@ -23,7 +23,8 @@ run_sentinel() {
   pod_addresses >"$STATE_DIR/addresses"
   rm -f "$RUN_DIR/waiting" "$RUN_DIR/past.conf"
   sh "$SCRIPTS/monitor-sentinel.sh" $$ &
-  exec "$SERVER" "$CONF" --sentinel
+  export FAILOVER_HOOK SWITCHMASTER_SENTINEL_CONF="$CONF"
+  exec sh "$SCRIPTS/hook-listener.sh" "$SERVER" "$CONF" --sentinel
 }
 
 # survey_pods: asks all other pods, and sets trial_facts (credentials.sh).
@@ -64,7 +65,7 @@ adopt_majority_master() {
 trap 'log "terminated before the server started"; exit 0' TERM INT
 check_environment
 check_join
-prepare_failover_hook "$CONF"
+check_failover_hook
 begun=$(date +%s)
 await_seconds=$(setting await-seconds 60)
 

@@ -115,6 +115,10 @@ sentinel_conf() {
   local sentinel_secret announced secret peer
   # A TLS connection takes 50 KB. It is better to refuse some than to run out of memory and lose all of them.
   ! uses_tls || [ -z "${MEMORY_LIMIT_BYTES:-}" ] || echo "maxclients $((MEMORY_LIMIT_BYTES / 80000))"
+  # The listener gets too few of the events for the script in this variable, so Sentinel runs the hook, which calls it.
+  if [ "$FAILOVER_HOOK" = true ] && [ -n "${SWITCHMASTER_NOTIFICATION_SCRIPT:-}" ]; then
+    printf 'sentinel notification-script %s %s\n' "$MASTER_NAME" "$(quoted "$SCRIPTS/failover-hook.sh")"
+  fi
   own_sentinel_settings
   echo "dir $DATA_DIR"
   echo "daemonize no"
@@ -132,7 +136,6 @@ sentinel_conf() {
   # monitor-sentinel.sh lowers this once the sentinel has heard the master.
   echo "sentinel down-after-milliseconds $MASTER_NAME $((DOWN_AFTER_MS + 1000 * PATIENCE_SECONDS))"
   echo "sentinel failover-timeout $MASTER_NAME $FAILOVER_TIMEOUT_MS"
-  [ "$FAILOVER_HOOK" != true ] || printf 'sentinel notification-script %s %s\n' "$MASTER_NAME" "$(quoted "$SCRIPTS/failover-hook.sh")"
   secret=$(read_secret password)
   [ -z "$secret" ] || printf 'sentinel auth-pass %s %s\n' "$MASTER_NAME" "$(quoted "$secret")"
   [ ! -f "$2" ] || grep -E "^sentinel (current-epoch|(config|leader)-epoch $MASTER_NAME) " "$2"
@@ -146,26 +149,11 @@ own_sentinel_settings() {
   [ ! -f "$CONFIG_DIR/sentinel.conf" ] || { sed "s/%MASTER%/$MASTER_NAME/g" "$CONFIG_DIR/sentinel.conf"; echo; }
 }
 
-# prepare_failover_hook CONF-FILE: checks the setting, and exports what the hook needs. Sentinel runs only the last notification-script
-# of its configuration, so the hook calls the user's.
-prepare_failover_hook() {
+check_failover_hook() {
   case $FAILOVER_HOOK in
     true | false) ;;
     *) exit_with_error "the setting failover-hook is '$FAILOVER_HOOK'. Set it to true or false." ;;
   esac
-  # Sentinel would refuse to start.
-  if [ "$FAILOVER_HOOK" = true ] && [ ! -x "$SCRIPTS/failover-hook.sh" ]; then
-    log "WARNING: running without the failover hook, because it is not executable. Set defaultMode: 365 on the volume scripts"
-    FAILOVER_HOOK=false
-  fi
-  export SWITCHMASTER_SENTINEL_CONF="$1"
-  (umask 077 && own_sentinel_settings >"$RUN_DIR/own-sentinel.conf")
-  load_conf "$RUN_DIR/own-sentinel.conf"
-  # The hook must not call itself.
-  # shellcheck disable=SC3013 # dash and BusyBox have -ef
-  if conf_value notification-script && ! [ "$REPLY" -ef "$SCRIPTS/failover-hook.sh" ]; then
-    export SWITCHMASTER_NOTIFICATION_SCRIPT="$REPLY"
-  fi
 }
 
 # uses_hostnames MASTER-ADDRESS: the pods of a joined cluster may be known by name, and one of them may still be the master after the

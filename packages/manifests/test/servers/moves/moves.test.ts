@@ -6,6 +6,7 @@ import { afterAll, describe, expect, onTestFailed, onTestFinished, test } from '
 import { resolveLocalOptions } from '../../../../e2e/src/clusters/local/options.js'
 import { isPaused } from '../../../../e2e/src/clusters/local/pauses.js'
 import type { ServerProcess } from '../../../../e2e/src/clusters/local/server-process.js'
+import { HOOK, scriptsIn } from '../../../../e2e/src/clusters/local/server-scripts.js'
 import { startWithSettings } from '../../../../e2e/src/clusters/local/start.js'
 import { parseInfo } from '../../../../e2e/src/clusters/observe.js'
 import { freezeScripts } from '../../../../e2e/src/faults/server-scripts.js'
@@ -18,7 +19,7 @@ import { buildEarlierRelease, ROOT } from './earlier-release.js'
 import { STEPS, type Step, traceSteps } from './steps.js'
 import { type Guarantee, MOVERS, type Mover, type Row, rowsFor } from './table.js'
 
-/** Sentinel runs a killed hook again after 30 s, which must not hide a missing step. */
+/** A killed hook runs again after 30 s, which must not hide a missing step. */
 const BEFORE_RERUN = { timeout: 25_000 }
 
 let earlierRelease: ReturnType<typeof buildEarlierRelease> | undefined
@@ -28,7 +29,14 @@ const running = (nodes: readonly LocalNode[]) => nodes.filter(({ state }) => sta
 
 const infoOf = async (node: ServerProcess) => Object.fromEntries(parseInfo(String(await node.ask('INFO'))))
 
-const setUp = async ({ hasHook }: Mover, { options, earlier }: Row) => {
+/** A listener that is spared runs its killed hooks again. */
+const killScripts = (node: ServerProcess, { sparesListener = false } = {}) => {
+  const frozen = freezeScripts(node)
+  for (const pid of sparesListener ? node.hookPids() : frozen) node.session.signal(pid, 'SIGKILL')
+  for (const pid of frozen) node.session.signal(pid, 'SIGCONT')
+}
+
+const setUp = async ({ hasHook }: Mover, { options, earlier, hasScriptLine }: Row) => {
   if (earlier) earlierRelease ??= buildEarlierRelease()
   const release = earlier && (await earlierRelease)
   const settings = resolveLocalOptions(
@@ -48,15 +56,11 @@ const setUp = async ({ hasHook }: Mover, { options, earlier }: Row) => {
   onTestFinished(() => cluster.close())
   onTestFailed(async () => console.log(await logOf([...cluster.sentinels, ...cluster.nodes])))
   for (const [index, sentinel] of cluster.sentinels.entries()) {
-    if (hasHook && !earlier?.includes(index)) continue
-    await cluster.command(
-      sentinel,
-      'SENTINEL',
-      'SET',
-      cluster.masterName,
-      'notification-script',
-      hasHook ? release.hook : '',
-    )
+    const server = sentinel as ServerProcess
+    const script = earlier?.includes(index) ? release.hook : hasScriptLine && join(scriptsIn(cluster.folder), HOOK)
+    if (script) await server.ask('SENTINEL', 'SET', cluster.masterName, 'notification-script', script)
+    // The first sentinel has both the line and the listener.
+    if (!hasHook || (script && index > 0)) killScripts(server)
   }
   return {
     cluster,
@@ -92,17 +96,13 @@ const blockOn = ({ host, port }: LocalNode) =>
     socket.on('close', () => resolve(text)).write('BLPOP nothing 0\r\n')
   })
 
-const killScripts = (node: ServerProcess) => {
-  for (const pid of freezeScripts(node)) node.session.signal(pid, 'SIGKILL')
-}
-
 const startProgram = async ({ program }: Mover, { cluster, trace, env, clientFolder }: Setup) => {
   const [old, leader] = [cluster.master, cluster.sentinels[0]] as ServerProcess[]
   if (program === 'hook') {
     // The result must not depend on how fast a busy machine starts the hook. Only the step unpause ends this pause.
     await old.ask('CLIENT', 'PAUSE', 100_000, 'WRITE')
     await cluster.failover({ via: leader })
-    return { kill: () => killScripts(leader), succeeded: async () => {} }
+    return { kill: () => killScripts(leader, { sparesListener: true }), succeeded: async () => {} }
   }
   if (program === 'clean stop') {
     // With cluster.stop(), the server would die with its supervisor, which releases its clients.
@@ -131,7 +131,7 @@ const expectRoles = async (cluster: LocalCluster, { host, port }: LocalNode) => 
     await expect.poll(() => infoOf(node), BEFORE_RERUN).toMatchObject(role)
     await expect.poll(() => isPaused(node), BEFORE_RERUN).toBe(false)
   }
-  await expect.poll(() => running(cluster.sentinels).flatMap((one) => one.scriptPids()), BEFORE_RERUN).toEqual([])
+  await expect.poll(() => running(cluster.sentinels).flatMap((one) => one.hookPids()), BEFORE_RERUN).toEqual([])
 }
 
 const savedMasterOf = async (node: ServerProcess) =>

@@ -33,8 +33,10 @@ export interface Row {
   readonly options?: LocalOptions
   /** The program dies before it, or the hook beside it, takes this step. */
   readonly killedAt?: Step
-  /** The other hooks save only the nodes that they repoint, so the files wait until Sentinel runs the killed hook again. */
+  /** The other hooks save only the nodes that they repoint, so the files wait until the killed hook runs again. */
   readonly isSavedByRerun?: boolean
+  /** Whether Sentinel runs the hook as its notification-script. */
+  readonly hasScriptLine?: boolean
   readonly keepsMaster?: boolean
   /** The parts that come from the earlier release. A number stands for that sentinel's hook. */
   readonly earlier?: readonly ('client' | number)[]
@@ -92,6 +94,7 @@ export const rowsFor = (mover: Mover): readonly Row[] => [
     before: addReconfigScript,
     after: ({ folder }) => expect.poll(() => readFile(join(folder, 'reconfig.log'), 'utf8'), SOON).toContain('leader'),
   },
+  { name: 'a notification-script line', isMain: mover.program === 'hook', applies: mover.hasHook, hasScriptLine: true },
   { name: 'announce-ip', options: { network: 'proxied' } },
   { name: 'a stopped sentinel', before: (cluster) => cluster.stop(cluster.sentinels[2]) },
   {

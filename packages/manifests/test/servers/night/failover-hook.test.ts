@@ -6,7 +6,7 @@ import type { ScriptedPod } from '../scripted-pod.js'
 
 const PATIENTLY = { timeout: 60_000 }
 
-test("the pods' hook works after a password rotation, and calls the user's script", { timeout: 180_000 }, async () => {
+test("the pods' hook works after a password rotation, beside the user's script", { timeout: 180_000 }, async () => {
   await using cluster = await ScriptedCluster.prepare({ 'down-after-ms': '5000' }, 'first')
   const script = join(cluster.config, 'notify')
   writeFileSync(script, '#!/bin/sh\necho "$1" >>"$0.log"\n', { mode: 0o755 })

@@ -43,9 +43,9 @@ export const failOverWithWaitingWrite = async (cluster: LocalCluster) => {
   return { write: write.finally(() => link.disconnect()) }
 }
 
-/** Runs the hook of a sentinel by hand. */
+/** Runs the hook of a sentinel as its listener does. */
 export const runHook = (cluster: LocalCluster, sentinel: LocalNode, event: string, text: string, env = {}) =>
   promisify(execFile)(join(cluster.folder, 'scripts/failover-hook.sh'), [event, text], {
     cwd: join(cluster.folder, sentinel.name),
-    env: { PATH: process.env.PATH, ...env },
+    env: { PATH: process.env.PATH, HOOK_CALLER: 'listener', ...env },
   })

@@ -29,9 +29,10 @@ export const startConfigured = async (servers: Servers, kind: NodeKind) => {
     REDIS_PASSWORD: PASSWORD,
     REDIS_SENTINEL_PASSWORD: PASSWORD,
   }
+  const options: string[] = []
   /** Returns the script's log. */
   const configure = (prelude = ':') => {
-    const args = ['-c', `${prelude}; sh "$@"`, 'sh', join(example, 'configure.sh'), kind, file]
+    const args = ['-c', `${prelude}; sh "$@"`, 'sh', join(example, 'configure.sh'), kind, file, ...options]
     const { status, stderr } = spawnSync('sh', args, { cwd, env, encoding: 'utf8' })
     expect(status, stderr).toBe(0)
     return stderr
@@ -43,6 +44,7 @@ export const startConfigured = async (servers: Servers, kind: NodeKind) => {
     file,
     template,
     env,
+    options,
     configure,
     ask: (line: string) => server.ask(...(line.split(' ') as [string])),
     setting: async (name: string) => ((await server.ask('CONFIG', 'GET', name)) as string[])[1],

@@ -2,6 +2,7 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { Servers } from '../../../../client/test/servers/cli/servers.js'
+import type { ServerProcess } from '../../../../e2e/src/clusters/local/server-process.js'
 import { type LocalNode, published, type SentinelEvent } from '../../../../e2e/src/index.js'
 import { SCRIPTS } from '../../unit/scripts/shells.js'
 import { failOverWithWaitingWrite, logOf, roleOf, runHook, SOON, start, successorOf } from './cluster.js'
@@ -69,10 +70,11 @@ test('with mutual TLS, the other sentinels complete a failover whose leader has 
   await expect.poll(() => cluster.command(old, 'GET', 'key'), SOON).toBe('new')
 })
 
+const connectionsTo = async (node: LocalNode) =>
+  String(await (node as ServerProcess).ask('CLIENT', 'LIST')).match(/name=sentinel-hook-cmd/g)?.length ?? 0
+
 test('with TLS, each sentinel keeps a connection for the pause, which follows the master and ends with it', async () => {
   await using cluster = await start({ tls: true, password: 'secret', sentinelPassword: 'other' })
-  const connectionsTo = async (node: LocalNode) =>
-    String(await cluster.command(node, 'CLIENT', 'LIST')).match(/name=sentinel-hook-cmd/g)?.length ?? 0
   const old = cluster.master
   await expect.poll(() => connectionsTo(old), SOON).toBe(3)
   // From here on, only the part of the hook that is already running can pause the master.
@@ -83,6 +85,16 @@ test('with TLS, each sentinel keeps a connection for the pause, which follows th
   await expect.poll(() => connectionsTo(next), SOON).toBe(3)
   await cluster.kill(cluster.sentinels[0] as LocalNode)
   await expect.poll(() => connectionsTo(next), SOON).toBe(2)
+})
+
+test('with TLS, the connection for the pause leaves a master that never replies', async () => {
+  await using cluster = await start({ tls: true })
+  const old = cluster.master
+  await expect.poll(() => connectionsTo(old), SOON).toBe(3)
+  await cluster.pause(old)
+  await cluster.failover()
+  const next = await successorOf(cluster, old)
+  await expect.poll(() => connectionsTo(next), SOON).toBe(3)
 })
 
 test("a repeated or late run changes nothing, and the user's script gets the event", async () => {
@@ -105,7 +117,7 @@ test("a repeated or late run changes nothing, and the user's script gets the eve
   const script = join(cluster.folder, 'own script.sh')
   writeFileSync(script, '#!/bin/sh\necho "$1|$2"\nexit 1\n', { mode: 0o755 })
   await expect(
-    runHook(cluster, leader, '+sdown', 'a * b', { SWITCHMASTER_NOTIFICATION_SCRIPT: script }),
+    runHook(cluster, leader, '+sdown', 'a * b', { SWITCHMASTER_NOTIFICATION_SCRIPT: script, HOOK_CALLER: '' }),
   ).rejects.toMatchObject({
     code: 1,
     stdout: '+sdown|a * b\n',

@@ -85,6 +85,13 @@ test('a sentinel keeps its settings, users and other masters, and follows FAILOV
   await sentinel.ask(`SENTINEL MONITOR mymaster ${sentinel.env.MASTER} 2`)
   await sentinel.restart()
   expect(await settingsOf('mymaster')).toContain('failover-hook.sh')
+
+  sentinel.options.push('--listener')
+  await sentinel.restart()
+  expect(await settingsOf('mymaster')).not.toContain('notification-script')
+  sentinel.env.SWITCHMASTER_NOTIFICATION_SCRIPT = '/own'
+  await sentinel.restart()
+  expect(await settingsOf('mymaster')).toContain('failover-hook.sh')
 })
 
 test('included files apply after a rewrite, and users can move to an aclfile', async () => {

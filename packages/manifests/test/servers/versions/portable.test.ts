@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process'
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test, vi } from 'vitest'
@@ -22,8 +22,6 @@ const shells = process.env.ROUNDS === 'all' && runs('busybox', 'true') ? ['sh', 
 test.each(shells)('under %s, the scripts handle a planned failover, a crash and a clean stop', async (shell) => {
   if (shell === 'BusyBox') useBusyBox()
   await using cluster = await start({ password: 'a "b" \\n $c #d', sentinelPassword: "it's another" })
-  const hook = join(cluster.folder, 'scripts/failover-hook.sh')
-  if (shell === 'BusyBox') writeFileSync(hook, readFileSync(hook, 'utf8').replace('/bin/sh', '/usr/bin/env sh'))
   const first = cluster.master
   await cluster.command(first, 'SET', 'key', 'kept')
 

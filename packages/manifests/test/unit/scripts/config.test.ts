@@ -283,25 +283,17 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
   })
 
   test.each([
-    ['', '', /notification-script mymaster ".*failover-hook.sh"\ncalls nothing/],
-    ['true', '"/my/own script"', /own script"\n.*failover-hook.sh"\ncalls \/my\/own script\n/],
-    ['true', `${SCRIPTS}failover-hook.sh`, /calls nothing/],
-    ['false', '/own', /^sentinel notification-script mymaster \/own\ncalls/],
-    ['off', '', /^.*ERROR: the setting failover-hook is 'off'. Set it to true or false.\n$/],
-  ])("failover-hook=%j with the user's script %j", (setting, own, expected) => {
+    ['', '', '', /^$/],
+    ['true', '/own', '', /^sentinel notification-script mymaster \/own\n$/],
+    ['true', '', '/own', /^sentinel notification-script mymaster ".*failover-hook.sh"\n$/],
+    ['false', '/own', '', /^sentinel notification-script mymaster \/own\n$/],
+    ['off', '', '', /^.*ERROR: the setting failover-hook is 'off'. Set it to true or false.\n$/],
+  ])("failover-hook=%j with the user's script in a line %j or a variable %j", (setting, own, variable, expected) => {
     put('config/failover-hook', setting)
     if (own) put('config/sentinel.conf', `sentinel notification-script %MASTER% ${own}`)
-    const text = `(prepare_failover_hook conf; sentinel_conf 10.0.0.10:6379 /nonexistent | grep notification-script
-      echo "calls $(printenv SWITCHMASTER_NOTIFICATION_SCRIPT || echo nothing)") || :`
-    expect(shell(command, SENTINEL, text, { env: environment('sentinel-0') })).toMatch(expected)
-  })
-
-  test('a hook that is not executable is left out with a warning', () => {
-    put('config/failover-hook.sh', '')
-    const script = 'SCRIPTS=$CONFIG_DIR; prepare_failover_hook conf; sentinel_conf 10.0.0.10:6379 /nonexistent'
-    const text = shell(command, SENTINEL, script, { env: environment('sentinel-0') })
-    expect(text).toContain('WARNING: running without the failover hook')
-    expect(text).not.toContain('notification-script')
+    const text = '(check_failover_hook; sentinel_conf 10.0.0.10:6379 /nonexistent | grep notification-script) || :'
+    const env = { ...environment('sentinel-0'), SWITCHMASTER_NOTIFICATION_SCRIPT: variable }
+    expect(shell(command, SENTINEL, text, { env })).toMatch(expected)
   })
 
   test('what a sentinel remembers outlives a full disk', () => {
