@@ -22,7 +22,7 @@ export const OPTIONS = {
   json: { type: 'boolean', summary: 'print JSON' },
   check: {
     type: 'boolean',
-    summary: 'exit with 1 without a sentinel majority, the quorum, a writable master or a promotable replica',
+    summary: 'exit with 1 without a sentinel majority, the quorum, a single writable master or a promotable replica',
   },
   ready: {
     type: 'boolean',

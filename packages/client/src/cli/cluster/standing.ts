@@ -1,10 +1,11 @@
 import { type Address, sameAddress } from '../../base/address.js'
 import { priorityAllowsPromotion } from '../../replication/promotable.js'
-import { numberIn } from '../../server/info.js'
+import { type Fields, numberIn } from '../../server/info.js'
 import {
   addressOf,
   answering,
   type Examined,
+  infoOf,
   type NodeWord,
   type Observation,
   type Watched,
@@ -66,6 +67,26 @@ export const apart = ({ reachable, voting }: Standing): string =>
 /** The replicas, as they call themselves. */
 export const replicasOf = (observation: Observation): ReturnType<typeof answering> =>
   answering(observation).filter(({ word }) => word.role === 'slave')
+
+/** The nodes with the master role besides the sentinels' master, which can itself be listed under a second address. */
+export const otherMasters = (observation: Observation): ReturnType<typeof answering> => {
+  const { master } = standingOf(observation)
+  const runId = infoOf(observation, master).run_id
+  return answering(observation).filter(({ word }) => word.role === 'master' && word.info.run_id !== runId)
+}
+
+export type Following = 'the master' | 'a replica' | 'a stranger'
+
+/** What the replica with this INFO replicates from. An address has several spellings, so the replication ID counts too. */
+export const followedBy = (observation: Observation, info: Fields): Following => {
+  const { master } = standingOf(observation)
+  const followed: Address = { host: info.master_host ?? '', port: numberIn(info, 'master_port') ?? 0 }
+  if (sameAddress(followed, master)) return 'the master'
+  if (observation.nodes.some((node) => sameAddress(node, followed))) return 'a replica'
+  const history = infoOf(observation, master).master_replid
+  // A silent master's ID is unknown, which is no reason to discard a replica's data.
+  return history === undefined || history === info.master_replid ? 'the master' : 'a stranger'
+}
 
 /** The master, and the nodes that can take its place. */
 export const possibleMasters = (observation: Observation): ReturnType<typeof answering> =>

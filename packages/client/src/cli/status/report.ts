@@ -3,7 +3,6 @@ import { isPromotableWithData } from '../../replication/promotable.js'
 import { type Fields, numberIn } from '../../server/info.js'
 import {
   addressOf,
-  answering,
   infoOf,
   type NodeSeen,
   type Observation,
@@ -13,7 +12,17 @@ import {
 } from '../cluster/observation.js'
 import { progressOf } from '../cluster/progress.js'
 import { refusalBy } from '../cluster/refusal.js'
-import { apart, canFailOver, hasMajority, standingOf } from '../cluster/standing.js'
+import {
+  apart,
+  canFailOver,
+  failingOver,
+  followedBy,
+  hasMajority,
+  majorityOf,
+  otherMasters,
+  replicasOf,
+  standingOf,
+} from '../cluster/standing.js'
 import type { NodeReport } from './node-report.js'
 import { pendingIn } from './pending.js'
 
@@ -126,18 +135,37 @@ const masterReport = (observation: Observation, node: NodeSeen, write: Probe['wr
   return refusal === undefined ? found : { ...found, problem: `refuses writes: ${refusal}` }
 }
 
+/** A master that accepts a write can still be about to lose it, or be unknown to most clients. */
+const missingAgreement = (observation: Observation, master: Address): string[] => {
+  const standing = standingOf(observation)
+  const others = otherMasters(observation).map(formatAddress)
+  const agreeing = watching(observation).filter(({ says }) => sameAddress(says.master, master))
+  // In a failover, the leader names the new master before the others do, and keeps the old master's record.
+  const isDisputed =
+    hasMajority(standing) && agreeing.length < majorityOf(standing.known) && failingOver(observation).length === 0
+  const isMarkedDown = agreeing.some(
+    ({ says: { record } }) => sameAddress(addressOf(record), master) && record.flags?.includes('o_down'),
+  )
+  return [
+    ...(others.length > 0 ? [`a single master (also in that role: ${others.join(', ')})`] : []),
+    ...(isDisputed ? [`agreement on the master (named by ${agreeing.length} of ${standing.known} sentinels)`] : []),
+    ...(isMarkedDown ? ['a master that the sentinels see as up'] : []),
+  ]
+}
+
 const missingFrom = (observation: Observation, master: NodeReport): string[] => {
   const standing = standingOf(observation)
   const answer = `${standing.reachable} of ${standing.known} reachable${apart(standing)}`
+  const replicas = replicasOf(observation).filter(({ word }) => followedBy(observation, word.info) !== 'a stranger')
   const hasCandidate = watching(observation).some(({ says }) =>
-    answering(observation).some(({ word }) => word.role === 'slave' && isPromotableWithData(word.info, says.record)),
+    replicas.some(({ word }) => isPromotableWithData(word.info, says.record)),
   )
   return [
     ...(hasMajority(standing) ? [] : [`a majority of the sentinels (${answer})`]),
     ...(hasMajority(standing) && !canFailOver(standing)
       ? [`sentinels for the quorum of ${standing.quorum} (${answer})`]
       : []),
-    ...(master.state === 'up' ? [] : ['the master']),
+    ...(master.state === 'up' ? missingAgreement(observation, master) : ['the master']),
     ...(refusesWrites(master) ? ['a master that accepts writes'] : []),
     ...(hasCandidate ? [] : ['a replica that can be promoted']),
   ]

@@ -46,8 +46,9 @@ const SHORT_ID = 8
 
 const idOf = (runId: string | null): string => runId?.slice(0, SHORT_ID) ?? '-'
 
-const problemOf = ({ problem, downMs, progress }: NodeReport): string => {
-  const text = [downMs === null ? '' : `down for ${duration(downMs)}`, problem ?? ''].filter(Boolean).join(': ')
+const problemOf = ({ state, problem, downMs, progress }: NodeReport): string => {
+  const down = state === 'up' || state === 'other-role' ? 'marked down by a sentinel' : 'down'
+  const text = [downMs === null ? '' : `${down} for ${duration(downMs)}`, problem ?? ''].filter(Boolean).join(': ')
   return [progress && progressAsText(progress), text].filter(Boolean).join('; ')
 }
 

@@ -36,3 +36,12 @@ it("doctor takes the application's durable from the variables, and reports a mis
   expect(stdout).toContain('Durable writes need 2 replicas, and the master has only 1.')
   expect(stderr).toContain('did you mean SWITCHMASTER_DURABLE?')
 })
+
+it('status --check fails with two masters', async () => {
+  await using split = await startLocal({ sentinels: 1, quorum: 1 })
+  await split.command(split.replicas[0], 'REPLICAOF', 'NO', 'ONE')
+  expect(await switchmaster(split.env, 'status', '--check')).toMatchObject({
+    exitCode: 1,
+    stdout: expect.stringMatching(/^missing +a single master/m),
+  })
+})

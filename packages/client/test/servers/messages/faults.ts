@@ -66,7 +66,8 @@ export const FAULTS = {
     passing: [...FAILOVER.passing, 'reply'],
   },
   'the only replica is promoted': { inject: master('kill'), ...FAILOVER, ...NO_REPLICAS, replicas: 1 },
-  'a failover is requested': { inject: ({ cluster }) => cluster.failover(), ...FAILOVER },
+  // The old master keeps its role until the repair.
+  'a failover is requested': { inject: ({ cluster }) => cluster.failover(), ...FAILOVER, isUnhealthy: true },
   'the master and two sentinels are killed': {
     inject: (scene) => sentinels('kill', 2)(scene).then(() => master('kill')(scene)),
     waitsFor: 'connection',

@@ -109,6 +109,38 @@ it.each([
   })
 })
 
+describe('--check beside a master that accepts writes', () => {
+  const second = masterAt(6380, { info: { run_id: 'second' } })
+  const stale = [26380, 26381].map((port) =>
+    sentinelAt(port, { says: { master: { host: HOST, port: 6380 } }, record: { 'config-epoch': '3' } }),
+  )
+  const leader = sentinelAt(26379, { record: { port: '6380', flags: 's_down,o_down,master,failover_in_progress' } })
+  const stray = (port: number) => replicaAt(port, { info: { master_port: '7000', master_replid: 'other' } })
+
+  it.each([
+    ['a single master (also in that role: 10.0.0.1:6380)', [second]],
+    ['a single master (also in that role: 10.0.0.1:6380)', [second, leader]],
+    ['agreement on the master (named by 1 of 3 sentinels)', stale],
+    ['a master that the sentinels see as up', recorded(6379, { flags: 's_down,o_down,master' })],
+    ['a replica that can be promoted', [stray(6380), stray(6381)]],
+  ])('misses %s', (missing, servers) => {
+    expect(reported(observed(...servers)).missing).toEqual([missing])
+  })
+
+  it.each([
+    ['the master has a second address', [masterAt(6380)]],
+    ['only the leader of a failover knows the new master', [leader, ...stale]],
+    ['one sentinel has lost the master', [sentinelAt(26379, { record: { flags: 's_down,master' } })]],
+  ])('passes if %s', (_, servers) => {
+    expect(reported(observed(...servers)).missing).toEqual([])
+  })
+})
+
+it('says who considers a node down that replies', () => {
+  const text = reportAsText(reported(observed(...recorded(6381, { flags: 's_down', 's-down-time': '8900' }))))
+  expect(text).toMatch(/6381 +up .* marked down by a sentinel for 8.9 s\n/)
+})
+
 describe('what a rolling restart waits for', () => {
   const replica = (info: Record<string, string>) => [replicaAt(6380, { info })]
   const listing = (state: string) =>

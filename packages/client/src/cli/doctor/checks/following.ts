@@ -1,24 +1,10 @@
-import { type Address, formatAddress, sameAddress } from '../../../base/address.js'
-import { type Fields, numberIn } from '../../../server/info.js'
+import { formatAddress, sameAddress } from '../../../base/address.js'
 import { answering, infoOf, isHeldDown, type Observation } from '../../cluster/observation.js'
 import { isGettingData, progressAsText, progressOf } from '../../cluster/progress.js'
-import { replicasOf, standingOf } from '../../cluster/standing.js'
+import { type Following, followedBy, otherMasters, replicasOf, standingOf } from '../../cluster/standing.js'
 import { type Case, type Check, outsideFailover } from '../check.js'
 
 const FOLLOW = 'redis-cli -h {host} -p {port} REPLICAOF {master_host} {master_port}'
-
-type Following = 'the master' | 'a replica' | 'a stranger'
-
-/** Addresses may be written in several ways; the id of the history is the same for all who have it from one master. */
-const followedBy = (observation: Observation, info: Fields): Following => {
-  const { master } = standingOf(observation)
-  const followed: Address = { host: info.master_host ?? '', port: numberIn(info, 'master_port') ?? 0 }
-  if (sameAddress(followed, master)) return 'the master'
-  if (observation.nodes.some((node) => sameAddress(node, followed))) return 'a replica'
-  const history = answering(observation).find((node) => sameAddress(node, master))?.word.info.master_replid
-  // Of a master that says nothing it is not known, and nobody is to be told to throw his data away for that.
-  return history === undefined || history === info.master_replid ? 'the master' : 'a stranger'
-}
 
 const following = (observation: Observation, whom: Following): Case[] => {
   const { master } = standingOf(observation)
@@ -102,16 +88,12 @@ export const secondMaster: Check = {
   find: outsideFailover((observation) => {
     const { master } = standingOf(observation)
     if (master === undefined) return []
-    const named = answering(observation).find((node) => sameAddress(node, master))
-    return answering(observation)
-      .filter(({ word }) => word.role === 'master' && word.info.run_id !== named?.word.info.run_id)
-      .filter((node) => !sameAddress(node, master))
-      .map(({ host, port }) => ({
-        host,
-        port,
-        found: `The node has the master role, but the sentinels report ${formatAddress(master)}.`,
-        values: { master_host: master.host, master_port: master.port },
-      }))
+    return otherMasters(observation).map(({ host, port }) => ({
+      host,
+      port,
+      found: `The node has the master role, but the sentinels report ${formatAddress(master)}.`,
+      values: { master_host: master.host, master_port: master.port },
+    }))
   }),
 }
 
