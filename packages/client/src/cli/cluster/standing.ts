@@ -49,7 +49,7 @@ export const standingOf = (observation: Observation): Standing => {
   }
 }
 
-/** The sentinels that lead a failover at this moment. */
+/** The sentinels that lead a failover at this moment, or are asking for the votes to lead one. */
 export const failingOver = (observation: Observation): ReturnType<typeof watching> =>
   watching(observation).filter(({ says }) => says.record.flags?.includes('failover_in_progress'))
 

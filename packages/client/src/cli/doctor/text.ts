@@ -66,6 +66,11 @@ const resultOf = (prediction: Prediction): string => {
   return `${verdict} ${reasonsOf(prediction)} Possible loss: ${LOSS[lossKind]}.`
 }
 
+const paragraph = (heading: string, text: string, columns: number): string[] => [
+  `${INDENT}${wrapped(printable(`${heading}:`), columns, INDENT)}`,
+  `${INDENT}${INDENT}${wrapped(printable(text), columns, INDENT + INDENT)}`,
+]
+
 /** Failures with the same result share a paragraph. An assumed host is left out if it is no worse than the master alone. */
 const paragraphs = (predictions: readonly Prediction[], event: string, rest: string, columns: number): string[] => {
   const [master] = predictions
@@ -73,23 +78,23 @@ const paragraphs = (predictions: readonly Prediction[], event: string, rest: str
   const shown = predictions.filter((one) => !one.isAssumed || resultOf(one) !== resultOf(master))
   const groups = [...Map.groupBy(shown, resultOf)].map(([result, group]) => {
     const isRest = group[0]?.outcome === 'unaffected'
-    const names = isRest ? rest : group.map(({ name }) => name).join(', or ')
-    const lines = [
-      `${INDENT}${wrapped(printable(`${event} of ${names}:`), columns, INDENT)}`,
-      `${INDENT}${INDENT}${wrapped(printable(result), columns, INDENT + INDENT)}`,
-    ]
-    return { isRest, lines }
+    const names = group.filter(({ kind }) => !isRest || kind === 'host').map(({ name }) => name)
+    const heading = `${event} of ${(isRest ? [rest, ...names] : names).join(', or ')}`
+    return { isRest, lines: paragraph(heading, result, columns) }
   })
   const ordered = groups.sort((a, b) => Number(a.isRest) - Number(b.isRest))
   return ordered.flatMap(({ lines }) => lines)
 }
+
+const HIDDEN_HOSTS = 'Unknown. Writes can stop if it runs several data nodes or several sentinels.'
 
 const outlook = ({ observation, predictions, restarts }: Diagnosis, columns: number): string[] => {
   if (predictions.length === 0) return []
   const durable = observation.once?.durable
   const lines = [
     `At the next failure${durable ? `, for durable writes (replicas: ${durable.replicas})` : ''}:`,
-    ...paragraphs(predictions, 'Loss', 'any other server or host', columns),
+    ...paragraphs(predictions, 'Loss', 'any other single server', columns),
+    ...(predictions.some(({ isAssumed }) => isAssumed) ? paragraph('Loss of a machine', HIDDEN_HOSTS, columns) : []),
     ...paragraphs(restarts, 'Crash and restart', 'any other data node', columns),
   ]
   return [`${lines.join('\n')}\n`]

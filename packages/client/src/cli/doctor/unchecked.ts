@@ -86,8 +86,9 @@ const GAPS: Readonly<Record<string, Gap>> = {
     watching(observation).some(({ says }) => hiddenReplicas(says) > 0) &&
     'The sentinels do not list the replicas with replica-announced no, and may promote them.',
   hosts: (_, predictions) =>
-    predictions.some(({ isAssumed }) => isAssumed) &&
-    'The addresses do not show which servers share a machine. Each is assumed to run at most one node and one sentinel.',
+    predictions.some(({ isAssumed }) => isAssumed)
+      ? 'The addresses do not show which servers share a machine.'
+      : 'Whether servers with different addresses share a machine, as pods and virtual machines can.',
   durable: ({ once }) =>
     !once?.durable && 'If the application is durable, set SWITCHMASTER_DURABLE=true for doctor too.',
   'failover-hook': (observation) =>

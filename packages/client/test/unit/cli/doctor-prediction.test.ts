@@ -125,6 +125,13 @@ describe('a layout that survives every failure', () => {
   })
 })
 
+it('promises the survival of only those hosts that the addresses show', () => {
+  const [machines, pods] = [{}, { sentinels: [4, 5, 6] }].map((layout) => diagnosisAsText(diagnose(cluster(layout)), 200))
+  expect(machines).toContain('any other single server, or host 10.0.0.2, or host 10.0.0.3:\n    Writes continue')
+  expect(machines).toContain('hosts: Whether servers with different addresses share a machine')
+  expect(pods).toMatch(/any other single server:\n.*\n {2}Loss of a machine:\n {4}Unknown/)
+})
+
 describe('the failover hook', () => {
   const HOOK = '/opt/switchmaster/failover-hook.sh'
 

@@ -35,8 +35,10 @@ At the next failure:
     more if the first election fails. Lower failover-timeout to 10 s unless a
     full resync takes longer. Possible loss: the writes that were not replicated
     yet, usually milliseconds of them.
-  Loss of any other server or host:
+  Loss of any other single server:
     Writes continue, and none is lost.
+  Loss of a machine:
+    Unknown. Writes can stop if it runs several data nodes or several sentinels.
 
 2 problems found: checked 3 sentinels and 3 data nodes.
 `)
@@ -50,6 +52,20 @@ it('does not say that nothing is wrong while a failover hides what is', () => {
   expect(diagnosisAsText(diagnosis, 80)).toMatch(
     /^warning: failover-under-way\n(.*\n)*Not checked:\n {2}failures: (.*\n)*1 problem found: /,
   )
+})
+
+it('calls only an elected sentinel the leader of a failover', () => {
+  const foundIn = (...states: string[]) => {
+    const sentinels = states.map((state, index) =>
+      sentinelAt(26379 + index, { record: { flags: 'master,failover_in_progress', 'failover-state': state } }),
+    )
+    return diagnosisAsText(diagnosed(observed(...sentinels)), 200).match(/\d+: This sentinel (is|has) \w+/g)
+  }
+  expect(foundIn('wait_start', 'wait_start')).toEqual([
+    '26379: This sentinel has asked',
+    '26380: This sentinel has asked',
+  ])
+  expect(foundIn('wait_start', 'wait_promotion')).toEqual(['26380: This sentinel is leading'])
 })
 
 it('gives one paragraph to failures whose reasons differ only in their order', () => {

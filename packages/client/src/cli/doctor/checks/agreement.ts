@@ -17,16 +17,28 @@ const namingValues = (observation: Observation, { host, port }: Address) => ({
 
 export const failoverUnderWay: Check = {
   code: 'failover-under-way',
-  trigger: 'A sentinel has the flag `failover_in_progress` on the master.',
+  trigger:
+    'A sentinel has the flag `failover_in_progress` on the master, as the leader or as a candidate in an election.',
   // Not a note: what else is wrong is not looked for meanwhile, and a replica that gets no link makes it last for minutes.
   severity: 'warning',
   means: 'Servers disagree until the failover ends, so agreement checks are skipped.',
   cure: "Run doctor again in ten seconds. If the finding persists, check the replicas' logs:",
   command: 'switchmaster doctor',
-  find: (observation) =>
-    failingOver(observation)
-      .slice(0, 1)
-      .map(({ host, port }) => ({ host, port, found: 'This sentinel is leading a failover.' })),
+  variants: {
+    election: {
+      when: 'If no leader has been elected',
+      means: 'No replica is promoted until one sentinel has a majority of the votes. Agreement checks are skipped.',
+      cure: 'Run doctor again in ten seconds. The sentinels log a failed election as -failover-abort-not-elected:',
+      command: 'switchmaster doctor',
+    },
+  },
+  find: (observation) => {
+    const candidates = failingOver(observation)
+    const leader = candidates.find(({ says }) => says.record['failover-state'] !== 'wait_start')
+    if (leader) return [{ host: leader.host, port: leader.port, found: 'This sentinel is leading a failover.' }]
+    const found = 'This sentinel has asked for votes, and has not been elected.'
+    return candidates.map(({ host, port }) => ({ host, port, found, variant: 'election' }))
+  },
 }
 
 export const sentinelsDisagree: Check = {
