@@ -153,10 +153,6 @@ const candidateOf = (master: SentinelRecord, replicas: readonly Replica[], addre
 /** What Sentinel says of a server's state, like `s_down`. */
 export const hasFlag = ({ flags = '' }: SentinelRecord, flag: string): boolean => flags.split(',').includes(flag)
 
-/** Sentinel shows only the path of its script, so the hook is recognized by its file name. */
-export const hasFailoverHook = ({ record }: { readonly record: Partial<SentinelRecord> }): boolean =>
-  record['notification-script']?.split('/').at(-1) === 'failover-hook.sh'
-
 const countOf = (reply: Reply | undefined): number => (Array.isArray(reply?.[1]) ? reply[1].length : 0)
 
 const isUnknownName = (address: Reply | undefined, master: Reply | undefined): boolean =>

@@ -64,6 +64,10 @@ export interface Watched {
   readonly replicas: readonly Fields[]
   /** The answer to `SENTINEL CKQUORUM`. */
   readonly quorum: string
+  /** Whether the failover hook's listener is connected; `undefined` if CLIENT LIST is refused. Only `doctor` asks. */
+  readonly hasListener?: boolean | undefined
+  /** How many of its masters have the hook as their `notification-script`. Only `doctor` asks. */
+  readonly hookLines?: number
 }
 
 export interface NodeSeen extends Address {

@@ -10,7 +10,7 @@ import { electionDenied, peerAuthFails } from './checks/election.js'
 import { chainedReplica, replicaUnlinked, secondMaster, strayReplica, wrongRole } from './checks/following.js'
 import { failoverTimeoutShort, replicaBufferSmall } from './checks/full-copy.js'
 import { masterDown, replicaGone, sentinelAuthFails, sentinelCannotReach, sentinelGone } from './checks/gone.js'
-import { hookMissing } from './checks/hook.js'
+import { hookCausesTies, hookMissing } from './checks/hook.js'
 import { oneIdTwice, oneNodeTwice } from './checks/identity.js'
 import { minReplicas } from './checks/isolation.js'
 import { clientsNearLimit, evictionDiffers, memoryNearLimit } from './checks/limits.js'
@@ -102,4 +102,4 @@ export const CHECKS: readonly Check[] = [
 ]
 
 /** Optional improvements, which never make `doctor` fail. */
-export const SUGGESTIONS: readonly Check[] = [hookMissing]
+export const SUGGESTIONS: readonly Check[] = [hookMissing, hookCausesTies]

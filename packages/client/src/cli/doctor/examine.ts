@@ -3,7 +3,7 @@ import { systemClock as clock } from '../../base/clock.js'
 import { reasonOf } from '../../base/excerpt.js'
 import { sleep } from '../../base/sleep.js'
 import type { ResolvedOnce } from '../../options/once.js'
-import { asRecord, asRecords, hasFailoverHook } from '../../sentinels/answer.js'
+import { asRecord, asRecords } from '../../sentinels/answer.js'
 import { type Fields, numberIn, parseInfo } from '../../server/info.js'
 import { authCommand } from '../../server/side-connection.js'
 import { replicationLogin } from '../../switchover/preflight.js'
@@ -20,6 +20,7 @@ import {
 import { type Keyspace, NO_ACCESS, probe, probeMarker } from '../cluster/probe.js'
 import { type Entry, visit } from '../cluster/visit.js'
 import { LIMITS } from './checks/successors.js'
+import { hasFailoverHook, hasHookLine, listsListener, usesListener } from './hook.js'
 import {
   aclRules,
   CLIENT,
@@ -142,15 +143,20 @@ const ask = async (address: Address, entry: Entry, ...command: string[]): Promis
 }
 
 /** A peer that may not name its connection cannot be found in CLIENT LIST. It is assumed to be configured like this one. */
-const peerUsersAt = async (sentinel: Address, entry: Entry): Promise<string[]> => {
-  const clients = await ask(sentinel, entry, 'CLIENT', 'LIST')
-  if (typeof clients !== 'string') return []
+const peerUsersAt = async (sentinel: Address, entry: Entry, clients: string): Promise<string[]> => {
   const named = sentinelUsersIn(clients)
   if (named.length > 0) return named
   const settings = await ask(sentinel, entry, 'SENTINEL', 'CONFIG', 'GET', 'sentinel-*')
   if (!Array.isArray(settings)) return []
   const { 'sentinel-user': user, 'sentinel-pass': password } = asRecord(settings)
   return [user && password ? user : 'default']
+}
+
+/** The documented user for `doctor` may not call SENTINEL MASTERS. */
+const countHookLines = async (sentinel: Address, entry: Entry, masters: readonly string[]): Promise<number> => {
+  const questions = masters.map((name) => ['SENTINEL', 'MASTER', name])
+  const answer = await visit(sentinel, entry, questions)
+  return answer.type === 'answered' ? asRecords(answer.replies).filter(hasHookLine).length : 0
 }
 
 const examineSentinel = async (sentinel: SentinelSeen, entry: Entry): Promise<SentinelSeen> => {
@@ -161,13 +167,20 @@ const examineSentinel = async (sentinel: SentinelSeen, entry: Entry): Promise<Se
     const masters = Array.isArray(records) ? asRecords(records).flatMap(({ name }) => name ?? []) : undefined
     return { ...sentinel, seen: { ...seen, masters } }
   }
-  if (!seen.watches?.sentinels.length) return sentinel
-  const users = await peerUsersAt(sentinel, entry)
+  if (seen.watches === undefined) return sentinel
+  const { masters = [] } = seen
+  const [clients, hookLines] = await Promise.all([
+    ask(sentinel, entry, 'CLIENT', 'LIST'),
+    masters.length > 1 ? countHookLines(sentinel, entry, masters) : Number(hasHookLine(seen.watches.record)),
+  ])
+  const isListed = typeof clients === 'string'
+  const watches = { ...seen.watches, hasListener: isListed ? listsListener(clients) : undefined, hookLines }
+  const users = isListed && watches.sentinels.length > 0 ? await peerUsersAt(sentinel, entry, clients) : []
   const verdicts = await Promise.all(
     users.map(async (user) => ({ user, denied: await deniedTo(user, ELECTION, sentinel, entry) })),
   )
   const peerUsers = verdicts.flatMap(({ user, denied }) => (denied ? [{ user, denied }] : []))
-  return { ...sentinel, seen: { ...seen, peerUsers } }
+  return { ...sentinel, seen: { ...seen, watches, peerUsers } }
 }
 
 /** Why a node would reject a replica that has these credentials. */
@@ -208,8 +221,9 @@ type Entries = Readonly<Record<'sentinel' | 'node', Entry>>
 /** The hook authenticates as its sentinel does. */
 const examineHook = async (observation: Observation, entries: Entries): Promise<MissingRules[]> => {
   if (!watching(observation).some(({ says }) => hasFailoverHook(says))) return []
+  const has = { tls: entries.sentinel.tls !== undefined, listener: usesListener(observation) }
   const missing = async (kind: keyof Entries, { host, port }: Address, user: string): Promise<MissingRules[]> => {
-    const commands = hookCommands(`${kind}s`, entries.sentinel.tls !== undefined)
+    const commands = hookCommands(`${kind}s`, has)
     const denied = await deniedTo(user, commands, { host, port }, entries[kind])
     const rules = aclRules(commands.filter((command) => denied?.includes(nameOf(command))))
     if (rules.length === 0) return []

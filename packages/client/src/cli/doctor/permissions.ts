@@ -62,6 +62,7 @@ export const HOOK_COMMANDS: Readonly<Record<Servers, Commands>> = {
     ['SENTINEL', 'GET-MASTER-ADDR-BY-NAME', ''],
     ['SENTINEL', 'IS-MASTER-DOWN-BY-ADDR', '127.0.0.1', '6379', '0', '*'],
     ['PUBLISH', '__sentinel__:hello', ''],
+    ['SENTINEL', 'FAILOVER', ''],
   ],
 }
 
@@ -71,9 +72,23 @@ export const HOOK_TLS_COMMANDS: Readonly<Record<Servers, Commands>> = {
   sentinels: [['SUBSCRIBE', '+elected-leader', '+switch-master']],
 }
 
-export const hookCommands = (on: Servers, hasTls: boolean): Commands => [
+/** What the hook's listener sends to its own sentinel. */
+const LISTENER_COMMANDS: Commands = [
+  ['SUBSCRIBE', '+elected-leader', '+selected-slave', '+switch-master', '-failover-abort-not-elected', '+monitor'],
+  ['CLIENT', 'SETNAME', ''],
+  ['SENTINEL', 'DEBUG'],
+]
+
+/** The rules that the hook needs only to repeat a tied election, and to shorten the wait for that. */
+export const TIE_RULES: Readonly<Record<'repeat' | 'shorten', string>> = {
+  repeat: '+sentinel|failover',
+  shorten: '+sentinel|debug',
+}
+
+export const hookCommands = (on: Servers, has: Readonly<Record<'tls' | 'listener', boolean>>): Commands => [
   ...HOOK_COMMANDS[on],
-  ...(hasTls ? HOOK_TLS_COMMANDS[on] : []),
+  ...(has.tls ? HOOK_TLS_COMMANDS[on] : []),
+  ...(has.listener && on === 'sentinels' ? LISTENER_COMMANDS : []),
 ]
 
 const channelsOf = ([name, ...args]: readonly string[]): string[] => {
@@ -89,7 +104,7 @@ export const aclRules = (commands: Commands): string[] => [
   ...new Set([...commands.map(nameOf).map(ruleFor), ...commands.flatMap(channelsOf).map((channel) => `&${channel}`)]),
 ]
 
-export const hookRules = (on: Servers): string[] => aclRules(hookCommands(on, true))
+export const hookRules = (on: Servers): string[] => aclRules(hookCommands(on, { tls: true, listener: true }))
 
 /** The users of the sentinels' connections, from CLIENT LIST: those for commands are called `sentinel-<id>-cmd`. */
 export const sentinelUsersIn = (clients: string): string[] => [

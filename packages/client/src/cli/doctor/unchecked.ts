@@ -1,8 +1,8 @@
 import { type Address, formatAddress } from '../../base/address.js'
-import { hasFailoverHook } from '../../sentinels/answer.js'
 import { answering, type Examined, type Observation, type SentinelWord, watching } from '../cluster/observation.js'
 import { masterNode } from '../cluster/standing.js'
 import { MOST_PEERS } from './examine.js'
+import { hasFailoverHook } from './hook.js'
 import type { Prediction } from './prediction/predict.js'
 import { hiddenReplicas } from './prediction/promotion.js'
 
@@ -91,9 +91,13 @@ const GAPS: Readonly<Record<string, Gap>> = {
       : 'Whether servers with different addresses share a machine, as pods and virtual machines can.',
   durable: ({ once }) =>
     !once?.durable && 'If the application is durable, set SWITCHMASTER_DURABLE=true for doctor too.',
+  'hook-listener': onSentinels(
+    ({ watches }) => watches !== undefined && hasFailoverHook(watches) === undefined,
+    'The predictions assume no failover hook. Finding its listener needs CLIENT LIST, which is not available',
+  ),
   'failover-hook': (observation) =>
     watching(observation).some(({ says }) => hasFailoverHook(says)) &&
-    "The predictions assume that the hook works. It does not if a sentinel's log has -script-error after its start.",
+    "The predictions assume that the hook is up to date and works. Look for ERROR or -script-error in each sentinel's log.",
   // No server shows the remaining ones.
   application: () => "Options in its code, its timeouts and failover options, and its user if that is not doctor's.",
   restarts: () => 'Whether each server restarts with its data and settings, and can write its configuration file.',

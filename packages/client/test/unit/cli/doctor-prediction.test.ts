@@ -17,6 +17,9 @@ interface Layout {
   durable?: ReplicaCount
   /** Each sentinel's notification script. */
   scripts?: (string | undefined)[]
+  /** Whether the sentinels have the hook's listener. */
+  listener?: boolean | 'hidden'
+  version?: string
   every?: NodeChanges
   node?: Record<number, NodeChanges>
 }
@@ -30,6 +33,8 @@ const cluster = ({
   parallelSyncs = 10,
   durable,
   scripts,
+  listener = false,
+  version = '7.2.4',
   every,
   node,
 }: Layout = {}): Observation => {
@@ -58,6 +63,7 @@ const cluster = ({
         sentinels: peers.filter((other) => other !== peer),
         replicas,
         quorum: `OK ${peers.length} usable`,
+        hasListener: listener === 'hidden' ? undefined : listener,
       }
       const record = {
         ...master,
@@ -67,7 +73,7 @@ const cluster = ({
         'parallel-syncs': String(parallelSyncs),
         ...(scripts?.[index] && { 'notification-script': scripts[index] }),
       }
-      return { ...sentinelAt(Number(peer.port), { says, record }), host: peer.ip }
+      return { ...sentinelAt(Number(peer.port), { says, record, info: { redis_version: version } }), host: peer.ip }
     }),
   }
 }
@@ -126,7 +132,9 @@ describe('a layout that survives every failure', () => {
 })
 
 it('promises the survival of only those hosts that the addresses show', () => {
-  const [machines, pods] = [{}, { sentinels: [4, 5, 6] }].map((layout) => diagnosisAsText(diagnose(cluster(layout)), 200))
+  const [machines, pods] = [{}, { sentinels: [4, 5, 6] }].map((layout) =>
+    diagnosisAsText(diagnose(cluster(layout)), 200),
+  )
   expect(machines).toContain('any other single server, or host 10.0.0.2, or host 10.0.0.3:\n    Writes continue')
   expect(machines).toContain('hosts: Whether servers with different addresses share a machine')
   expect(pods).toMatch(/any other single server:\n.*\n {2}Loss of a machine:\n {4}Unknown/)
@@ -138,6 +146,9 @@ describe('the failover hook', () => {
   it.each<[string, Layout, number[], number[]]>([
     ['all sentinels', { scripts: [HOOK, HOOK, HOOK] }, [3500, 3500], []],
     ["all but the sentinel on the master's host", { scripts: [undefined, HOOK, HOOK] }, [4500, 3500], [26379]],
+    ['all listeners', { listener: true }, [3500, 3500], []],
+    ["listeners beside a user's script", { listener: true, scripts: ['/a', '/a', '/a'] }, [4500, 4500], []],
+    ['sentinels that refuse CLIENT LIST', { listener: 'hidden' }, [4500, 4500], []],
     ['one sentinel', { scripts: [undefined, HOOK] }, [4500, 4500], [26379, 26381]],
     ['no sentinel', { scripts: ['/my-failover-hook.sh', `${HOOK}.old`] }, [4500, 4500], [26379, 26380, 26381]],
   ])('on %s', (_, layout, downtimes, suggestedAt) => {
@@ -150,11 +161,23 @@ describe('the failover hook', () => {
     expect([findings, problemsIn(diagnosis)]).toEqual([[], []])
   })
 
-  it('is suggested with the way to keep another script', () => {
+  it.each<[string, Layout, string[], number, string[]]>([
+    ['the listener', { listener: true }, [], 3000, []],
+    ['the listener on Redis 6.2', { listener: true, version: '6.2.14' }, [], 11_000, []],
+    ['a listener without DEBUG', { listener: true }, ['+sentinel|debug'], 11_000, ['hook-lacks-rights']],
+    ['a listener without FAILOVER', { listener: true }, ['+sentinel|failover'], 20_000, ['hook-lacks-rights']],
+    ['a notification-script', { scripts: [HOOK, HOOK, HOOK] }, [], 11_000, []],
+    ['a notification-script without FAILOVER', { scripts: [HOOK, HOOK, HOOK] }, ['+sentinel|failover'], 20_000, []],
+  ])('sets the cost of a tie with %s', (_, layout, rules, retryMs, problems) => {
+    const deniedToHook = rules.map((rule) => ({ host: '10.0.0.1', port: 26379, user: 'peer', rules: [rule] }))
+    const diagnosis = diagnose({ ...cluster(layout), deniedToHook })
+    expect(diagnosis.predictions[0]).toMatchObject({ downtimeMs: 3500, retryMs })
+    expect(problemsIn(diagnosis)).toEqual(problems)
+  })
+
+  it('is suggested with its listener', () => {
     const text = diagnosisAsText(diagnose(cluster({ scripts: [HOOK, HOOK, '/etc/page me.sh'] })), 200)
-    expect(text).toMatch(
-      /^suggestion: failover-hook-missing\n.*2 of 3.*SWITCHMASTER_NOTIFICATION_SCRIPT='\/etc\/page me.sh'/,
-    )
+    expect(text).toMatch(/^suggestion: failover-hook-missing\n.*2 of 3.*hook-listener.sh redis-server/s)
     expect(text).toContain('No problems found')
   })
 

@@ -121,6 +121,7 @@ export const sentinelAt = (port: number, { says, record, ...word }: SentinelChan
       sentinels: SENTINELS.filter((other) => other !== port).map((other) => recordAt(other, 'sentinel')),
       replicas: [6380, 6381].map((replica) => ({ ...recordAt(replica, 'slave'), 'slave-priority': '100' })),
       quorum: 'OK 3 usable Sentinels. Quorum and failover authorization can be reached',
+      hasListener: false,
       ...says,
     },
     ...word,

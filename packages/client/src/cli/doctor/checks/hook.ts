@@ -1,31 +1,40 @@
-import { hasFailoverHook } from '../../../sentinels/answer.js'
 import { watching } from '../../cluster/observation.js'
 import type { Check } from '../check.js'
-import { shellWord } from '../invocation.js'
+import { hasFailoverHook } from '../hook.js'
 
-const howToKeep = (script: string): string =>
-  ` To keep its present script, set SWITCHMASTER_NOTIFICATION_SCRIPT=${shellWord(script)} in its environment.`
+const START_WITH_LISTENER = 'sh /PATH/TO/hook-listener.sh redis-server /PATH/TO/sentinel.conf --sentinel'
 
 export const hookMissing: Check = {
   code: 'failover-hook-missing',
   severity: 'suggestion',
   trigger:
-    "A sentinel's `notification-script` is not a file named `failover-hook.sh`, and there is no critical finding. " +
-    'A master has only one such script, so the hook calls the one that `SWITCHMASTER_NOTIFICATION_SCRIPT` names.',
+    'A sentinel has neither a connection named `switchmaster-hook` nor a `notification-script` named ' +
+    '`failover-hook.sh`, and there is no critical finding.',
   means: 'With the hook on every sentinel, failovers are shorter, and a planned one protects the writes of any client.',
-  // Sentinel refuses SENTINEL SET for scripts unless deny-scripts-reconfig is off.
   cure:
     'The manifests and the chart install it by default. Elsewhere, copy the scripts (docs/server-scripts.md). ' +
-    'Then stop one sentinel at a time, add the hook, and start it:',
-  command: 'echo sentinel notification-script {name} /PATH/TO/failover-hook.sh >> sentinel.conf',
+    "Then stop one sentinel at a time, and start it with the hook's listener:",
+  command: START_WITH_LISTENER,
   find: (observation) => {
     const sentinels = watching(observation)
-    const without = sentinels.filter(({ says }) => !hasFailoverHook(says))
-    const installed = sentinels.length - without.length
+    const installed = sentinels.filter(({ says }) => hasFailoverHook(says)).length
     const others = installed === 0 ? '' : ` It is installed on ${installed} of ${sentinels.length}.`
-    return without.map(({ host, port, says }) => {
-      const script = says.record['notification-script']
-      return { host, port, found: `This sentinel lacks the failover hook.${others}${script ? howToKeep(script) : ''}` }
-    })
+    return sentinels
+      .filter(({ says }) => hasFailoverHook(says) === false)
+      .map(({ host, port }) => ({ host, port, found: `This sentinel lacks the failover hook.${others}` }))
   },
+}
+
+export const hookCausesTies: Check = {
+  code: 'failover-hook-causes-ties',
+  severity: 'suggestion',
+  trigger:
+    'The hook is the `notification-script` of several masters on one sentinel, and there is no critical finding.',
+  means: 'Starting the scripts delays its requests for votes, so elections often tie when these masters fail together.',
+  cure: "Stop one sentinel at a time, remove those lines, and start it with the hook's listener (docs/server-scripts.md):",
+  command: START_WITH_LISTENER,
+  find: (observation) =>
+    watching(observation).flatMap(({ host, port, says: { hookLines = 0 } }) =>
+      hookLines > 1 ? [{ host, port, found: `The hook is the notification-script of ${hookLines} masters.` }] : [],
+    ),
 }

@@ -1,12 +1,11 @@
 import { formatAddress } from '../../../base/address.js'
-import { hasFailoverHook } from '../../../sentinels/answer.js'
-import { numberIn } from '../../../server/info.js'
 import { type Observation, watching } from '../../cluster/observation.js'
-import { failingOver, majorityOf, masterNode } from '../../cluster/standing.js'
+import { failingOver, masterNode } from '../../cluster/standing.js'
 import { confirmsWithout, followersOf, isAmong, lackOfConfirmations, type Master } from './durability.js'
 import { type Contender, contendersOf, type IsLost } from './election.js'
 import { type Failure, failuresOf } from './failures.js'
 import { followingOf } from './following.js'
+import { repointsAtOnce, retryDelayOf } from './hook.js'
 import { holdAfter } from './lease.js'
 import type { LossKind } from './loss.js'
 import type { Obstacle } from './obstacle.js'
@@ -96,13 +95,6 @@ const HIDDEN_CANDIDATE: Obstacle = {
   reason: 'A replica with replica-announced no may be promoted, and it cannot be inspected.',
 }
 
-/** The leader's hook repoints the replicas at once if it may announce the promotion, which takes a majority of two or more. */
-const repointsAtOnce = ({ says }: Contender, remaining: readonly Contender[], { deniedToHook }: Observation): boolean =>
-  hasFailoverHook(says) &&
-  !says.record['client-reconfig-script'] &&
-  !deniedToHook?.length &&
-  remaining.length >= Math.max(2, majorityOf(says.sentinels.length + 1))
-
 const lossInFailover = (observation: Observation, master: Master, candidates: readonly Replica[]): LossKind => {
   if (candidates.length === 0) return 'disk'
   if (!candidates.every(isLinked)) return 'unlinked'
@@ -137,13 +129,12 @@ export const withoutMaster = (observation: Observation, master: Master, isLost: 
   )
   const isUnanimous = candidates.length === 0 && verdict.outcome === 'down'
   const detectionMs = Math.min(...leaders.map((leader) => leader.detectionMs))
-  const timeoutMs = Math.min(...leaders.map(({ says }) => numberIn(says.record, 'failover-timeout') ?? 0))
   const waits = attempts.flatMap((attempt) => attempt.waits)
   const failoverMs = ELECTION_MS + Math.max(0, ...waits.map(({ usualMs }) => usualMs))
   const times = {
     ...(isLost(master) ? { downtimeMs: detectionMs + failoverMs } : { downtimeMs: failoverMs, detectionMs }),
     stallMs: Math.max(0, ...waits.map(({ stallMs }) => stallMs)) || undefined,
-    retryMs: 2 * timeoutMs,
+    retryMs: Math.min(...leaders.map((leader) => retryDelayOf(leader, observation))),
   }
   return {
     ...verdict,
