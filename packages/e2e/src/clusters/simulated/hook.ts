@@ -1,21 +1,23 @@
-// A model of failover-hook.sh and core-failover.sh, whose shell cannot run on the virtual clock. It sends the commands that clients
-// can notice, under the same conditions. The methods have the names of the scripts' functions.
+// A model of hook-listener.sh, failover-hook.sh and core-failover.sh, whose shell cannot run on the virtual clock. It sends the commands
+// that clients can notice, under the same conditions. The methods have the names of the scripts' functions.
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Random } from '../../base/random.js'
 import type { ClusterNode } from '../cluster.js'
+import type { SentinelEvent } from '../events.js'
 import { Link } from '../link.js'
 import type { LocalCluster } from '../local/cluster.js'
 import { connectingFrom } from '../local/network/source-address.js'
 import { majorityOf } from '../master.js'
 import { fields, parseInfo } from '../observe.js'
 import { drainClients, killIdleCommands } from './drain.js'
+import { type ElectionView, retryElection, type Vote, voteQuery } from './election.js'
 
 const MAX_PAUSE_MS = 2500
 const FOLLOW_UP_MS = 700
+const ELECTION_TIMEOUT_MS = 2000
 
 type Info = ReadonlyMap<string, string>
 type Fields = Readonly<Record<string, string>>
-type Vote = readonly [down: number, leader: string, epoch: number]
 
 /** The states of `compare_with_promoted`. `diverged` includes `unpaused`, and `unrelated` includes `master`. */
 type NodeState = 'follows' | 'paused' | 'linked' | 'unlinked' | 'ahead' | 'diverged' | 'unrelated' | 'silent'
@@ -31,16 +33,11 @@ interface HookContext {
 }
 
 /** The variables of `read_view`. */
-interface View {
-  readonly readAt: number
-  readonly master: ClusterNode
+interface View extends ElectionView {
   readonly epoch: number
-  readonly flags: string
-  readonly id: string
   readonly ownEpoch: number
   readonly nodes: readonly ClusterNode[]
   readonly peers: readonly Fields[]
-  readonly majority: number
 }
 
 const serverAt = ({ nodes, sentinels }: LocalCluster, port: string | undefined): ClusterNode =>
@@ -77,11 +74,29 @@ class HookRun {
 
   constructor(context: HookContext) {
     this.#context = context
-    this.#voteQuery = `SENTINEL IS-MASTER-DOWN-BY-ADDR ${context.oldMaster.host} ${context.oldMaster.port} 0 none`
+    this.#voteQuery = voteQuery(context.oldMaster)
   }
 
   async pause(): Promise<boolean> {
     return (await this.#ask(this.#context.oldMaster, `CLIENT PAUSE ${this.#context.pauseMs} WRITE`)).length > 0
+  }
+
+  /** The listener does this when it connects. Waiting until it matters has the same effect, and needs no model of reconnecting. */
+  async shortenElection(): Promise<void> {
+    const since = performance.now()
+    await sleep(ELECTION_TIMEOUT_MS / 2)
+    const isOver = ['+elected-leader', '+switch-master'].some((channel) => (this.#latest(channel)?.at ?? 0) >= since)
+    if (!isOver) await this.#ask(this.#context.sentinel, `SENTINEL DEBUG ELECTION-TIMEOUT ${ELECTION_TIMEOUT_MS}`)
+  }
+
+  retryElection(): Promise<void> {
+    return retryElection({
+      ...this.#context,
+      masterName: this.#context.cluster.masterName,
+      readView: () => this.#readView(),
+      currentEpoch: () => Number(this.#latest('+new-epoch')?.payload ?? 0),
+      ask: (server, ...commands) => this.#ask(server, ...commands),
+    })
   }
 
   async lead(): Promise<void> {
@@ -211,6 +226,7 @@ class HookRun {
     const up = replicas
       .map(fields)
       .flatMap(({ flags, port }) => (flags?.includes('s_down') ? [] : serverAt(cluster, port)))
+    const upPeers = peers.map(fields).filter(isUp)
     return {
       readAt,
       master: serverAt(cluster, address[1]),
@@ -219,9 +235,16 @@ class HookRun {
       id,
       ownEpoch: vote[1] === id ? vote[2] : 0,
       nodes: up.concat(isUp(master) ? serverAt(cluster, master.port) : []),
-      peers: peers.map(fields).filter(isUp),
+      peers: upPeers,
+      voters: new Map(upPeers.map(({ runid = '', port }) => [runid, serverAt(cluster, port)])).set(id, sentinel),
       majority: majorityOf(peers.length + 1),
     }
+  }
+
+  #latest(channel: string): SentinelEvent | undefined {
+    const { cluster, sentinel } = this.#context
+    const events = cluster.events.all.filter((event) => event.kind === 'sentinel')
+    return events.findLast((event) => event.sentinel === sentinel.name && event.channel === channel)
   }
 
   #drainClients(): Promise<void> {
@@ -256,6 +279,8 @@ export const modelHooks = (cluster: LocalCluster, downAfterMs: number, random: R
       const [oldMaster, newMaster] = [serverAt(cluster, oldPort), serverAt(cluster, newPort)]
       return new HookRun({ cluster, random, pauseMs, sentinel, oldMaster, newMaster })
     }
+    if (event.channel === '+try-failover') void run(words[3], words[3]).shortenElection()
+    if (event.channel === '-failover-abort-not-elected') void run(words[3], words[3]).retryElection()
     if (event.channel === '+elected-leader') void run(words[3], words[3]).pause()
     if (event.channel === '+selected-slave') void run(words[7], words[3]).lead()
     if (event.channel === '+switch-master') void sleep(FOLLOW_UP_MS).then(() => run(words[2], words[4]).followUp())
