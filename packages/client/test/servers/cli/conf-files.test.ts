@@ -32,7 +32,9 @@ const services = Object.fromEntries(
 const configure = (kind: NodeKind, file: string, master: ServerProcess | undefined): string => {
   mkdirSync(dirname(file), { recursive: true })
   const env = { PATH: process.env.PATH, ...PASSWORDS, ...(master && { MASTER: `${master.host} ${master.port}` }) }
-  execFileSync('sh', [join(EXAMPLE, 'configure.sh'), kind, file], { env })
+  execFileSync('sh', [join(EXAMPLE, 'configure.sh'), kind, file, ...(kind === 'sentinel' ? ['--listener'] : [])], {
+    env,
+  })
   return readFileSync(file, 'utf8')
 }
 
@@ -64,13 +66,23 @@ it('servers with the conf files pass doctor, survive the loss of a host, and kee
     const kind = /configure\.sh (\w+)/.exec(command.join(' '))?.[1] as NodeKind
     const login = { password: kind === 'redis' ? PASSWORDS.REDIS_PASSWORD : PASSWORDS.REDIS_SENTINEL_PASSWORD }
     const config = configure(kind, fileOf(name), masterOf(name))
-    await servers.start({ name, kind, host: Number(name.at(-1)), login, config })
+    const listener = /scripts\/hook-listener\.sh/.exec(command.join(' '))?.[0]
+    await servers.start({
+      name,
+      kind,
+      host: Number(name.at(-1)),
+      login,
+      config,
+      listener: listener && join(EXAMPLE, listener),
+    })
   }
   await servers.formed()
+  for (const sentinel of servers.sentinels)
+    await expect.poll(() => sentinel.log(), { timeout: START_TIMEOUT_MS }).toContain('hook listener: listening')
 
   const env = { REDIS_SENTINELS: servers.sentinels.map(formatAddress).join(','), ...PASSWORDS }
   const doctor = await switchmaster(env, 'doctor', '--json', '--timeout', '9s')
-  expect(JSON.parse(doctor.stdout).findings).toEqual([])
+  expect(JSON.parse(doctor.stdout)).toMatchObject({ findings: [], suggestions: [] })
   expect(JSON.parse(doctor.stdout).unchecked).toContainEqual({
     check: 'failover-hook',
     reason: expect.stringContaining('-script-error'),

@@ -29,6 +29,8 @@ export interface ServerSpec {
   readonly config: string
   /** With these variables, the shipped supervisor runs the server. */
   readonly supervisorEnv?: NodeJS.ProcessEnv | undefined
+  /** The path of the hook's listener, if that starts the sentinel. */
+  readonly listener?: string | undefined
 }
 
 export const formatAddress = ({ host, port }: Address): string => `${host}:${port}`
@@ -68,7 +70,7 @@ export class Servers implements AsyncDisposable {
   }
 
   /** Start one server at a time, so that two on one host cannot be given the same port. */
-  async start({ name, kind, host: index, login, config, supervisorEnv }: ServerSpec): Promise<ServerProcess> {
+  async start({ name, kind, host: index, login, config, supervisorEnv, listener }: ServerSpec): Promise<ServerProcess> {
     const { host, port } = this.#reserved.get(name) ?? (await this.reserve(name, index))
     const redisServer = findRedisServer(undefined, process.env)
     const server = new ServerProcess({
@@ -89,6 +91,7 @@ export class Servers implements AsyncDisposable {
           TMPDIR: this.folder,
         },
       }),
+      ...(listener && { listener, hasScripts: true }),
       link: { host, port, ...login },
       reaper: this.#reaper,
       events: this.#events,
