@@ -1,7 +1,8 @@
 import { setMaxListeners } from 'node:events'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { messageOf } from '../../base/errors.js'
+import { HarnessError, messageOf } from '../../base/errors.js'
 import { warnOfUnknownOptions } from '../../base/option-checks.js'
+import { sleepOrAbort } from '../../base/wait.js'
 import type { History, Op } from './history.js'
 import { outcomeOf } from './history.js'
 
@@ -12,7 +13,7 @@ export const WRITERS: number = 20
 export interface WritersOptions {
   /**
    * Performs one write and resolves on acknowledgement, with the server's `host:port` if known. Each worker has one
-   * write in flight.
+   * write in flight, unless `perSecond` is set.
    */
   readonly write: (id: string, worker: number) => Promise<string | undefined>
   /** Number of workers. Default: 20. */
@@ -24,6 +25,11 @@ export interface WritersOptions {
    * measured downtime. Default: 20.
    */
   readonly maxRestMs?: number
+  /**
+   * Starts this many writes a second in an open loop, whether or not earlier ones have finished. Each write is then its
+   * own worker. It excludes `count`, `restMs` and `maxRestMs`. Default: a closed loop.
+   */
+  readonly perSecond?: number
 }
 
 /** Running writers. */
@@ -44,8 +50,16 @@ interface Waiter {
   readonly resolve: () => void
 }
 
+const checkRate = ({ perSecond, count, restMs, maxRestMs }: WritersOptions): void => {
+  if (perSecond === undefined) return
+  if (!(Number.isFinite(perSecond) && perSecond > 0))
+    throw new HarnessError('OPTIONS_INVALID', `Expected perSecond to be a number above 0, got ${perSecond}.`)
+  if ((count ?? restMs ?? maxRestMs) !== undefined)
+    throw new HarnessError('OPTIONS_INVALID', 'count, restMs and maxRestMs have no effect with perSecond. Remove them.')
+}
+
 /**
- * Starts workers that write unique ids in a closed loop: each waits for a reply before its next write.
+ * Starts workers that write unique ids, by default in a closed loop: each waits for a reply before its next write.
  *
  * @example
  * ```ts
@@ -58,8 +72,15 @@ interface Waiter {
  * ```
  */
 export const startWriters = (options: WritersOptions): Writers => {
-  warnOfUnknownOptions('startWriters()', options, { write: true, count: true, restMs: true, maxRestMs: true })
-  const { write, count = WRITERS, restMs = 5, maxRestMs = 20 } = options
+  warnOfUnknownOptions('startWriters()', options, {
+    write: true,
+    count: true,
+    restMs: true,
+    maxRestMs: true,
+    perSecond: true,
+  })
+  checkRate(options)
+  const { write, count = WRITERS, restMs = 5, maxRestMs = 20, perSecond } = options
   const startedAt = performance.now()
   const ops: Op[] = []
   const pending = new Map<number, { readonly id: string; readonly tInvoke: number }>()
@@ -102,7 +123,20 @@ export const startWriters = (options: WritersOptions): Writers => {
     }
   }
 
-  const workers = Promise.all(Array.from({ length: count }, (_, worker) => work(worker)))
+  const workAtRate = async (intervalMs: number): Promise<void> => {
+    const attempts: Promise<boolean>[] = []
+    while (!stopping.signal.aborted) {
+      // A late timer starts all the writes that are due, so that a busy process keeps the rate.
+      const due = (performance.now() - startedAt) / intervalMs
+      for (let worker = attempts.length; worker <= due; worker++) attempts.push(attempt(worker, `${worker}-0`))
+      await sleepOrAbort(intervalMs, stopping.signal)
+    }
+    await Promise.all(attempts)
+  }
+
+  const workers = perSecond
+    ? workAtRate(1000 / perSecond)
+    : Promise.all(Array.from({ length: count }, (_, worker) => work(worker)))
 
   const finish = async (drainMs: number): Promise<History> => {
     const stoppedAt = performance.now()

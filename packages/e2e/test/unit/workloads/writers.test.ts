@@ -91,3 +91,17 @@ test('waiting for traffic that does not come ends', async () => {
   await expect(writers.acknowledge(1, { timeoutMs: 1 })).rejects.toThrow('Fewer than 1 writes')
   await writers.stop({ drainMs: 0 })
 })
+
+test('an open loop goes on while earlier writes wait, and never exceeds its rate', async () => {
+  let started = 0
+  const writers = startWriters({ perSecond: 1000, write: async () => (++started <= 50 ? never : undefined) })
+  await writers.acknowledge(10)
+  const { ops, startedAt, stoppedAt } = await writers.stop({ drainMs: 0 })
+  expect(ops.filter(({ outcome }) => outcome === 'unknown')).toHaveLength(50)
+  expect(new Set(ops.map(({ id }) => id)).size).toBe(started)
+  expect(started).toBeLessThanOrEqual(stoppedAt - startedAt + 1)
+})
+
+test.each([{ perSecond: 0 }, { perSecond: Infinity }, { perSecond: 10, restMs: 0 }])('%o is refused', (options) => {
+  expect(() => startWriters({ write: () => never, ...options })).toThrow('perSecond')
+})
