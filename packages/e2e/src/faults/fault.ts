@@ -56,6 +56,8 @@ export type Fault =
   | { readonly kind: 'delay-hook'; readonly afterMs: number }
   | { readonly kind: 'repeat-hook'; readonly afterMs: number }
   | { readonly kind: 'freeze'; readonly target: Target | 'client'; readonly forMs: number }
+  /** The target's machine goes silent: a data node, its sentinel and their scripts. */
+  | { readonly kind: 'lose-machine'; readonly target: Target; readonly forMs: number }
   /** The event loop of the client's process computes. */
   | { readonly kind: 'block'; readonly forMs: number }
   /** After {@link QUIET_MS}, the client's process computes in consecutive turns of its event loop and writes in each. */
@@ -172,6 +174,8 @@ export const describeFault = (fault: Fault): string => {
       return `the hook runs a second time after ${fault.afterMs} ms`
     case 'freeze':
       return `the ${fault.target} is frozen for ${fault.forMs} ms`
+    case 'lose-machine':
+      return `the machine of the ${fault.target} is lost for ${fault.forMs} ms`
     case 'block':
       return `the client's event loop is busy for ${fault.forMs} ms`
     case 'busy':

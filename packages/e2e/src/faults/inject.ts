@@ -8,7 +8,17 @@ import { blackhole, cut, delay, reset } from './network.js'
 import { waitUntilInSync } from './recovery.js'
 import { crashLeader, failover, forgetMaster, resetSentinel, setSentinels } from './sentinels.js'
 import { signalScripts, wrapHook } from './server-scripts.js'
-import { begin, disconnect, failDisk, freeze, kill, killLeader, runEndlessScript, setConfig } from './servers.js'
+import {
+  begin,
+  disconnect,
+  failDisk,
+  freeze,
+  kill,
+  killLeader,
+  loseMachine,
+  runEndlessScript,
+  setConfig,
+} from './servers.js'
 import { switchover } from './switchover.js'
 import { findTarget, NO_TARGET } from './targets.js'
 
@@ -28,6 +38,8 @@ const actOnCluster = async (context: FaultContext, fault: ClusterFault): Promise
       return wrapHook(context, fault)
     case 'freeze':
       return freeze(context, fault)
+    case 'lose-machine':
+      return loseMachine(context, fault)
     case 'cut':
       return cut(context, fault)
     case 'delay':

@@ -10,17 +10,8 @@ import type { FaultOf } from './fault.js'
 import { findTarget, NO_TARGET } from './targets.js'
 
 /** Sends SIGSTOP to the scripts that run beside a server, and returns their process IDs. */
-export const freezeScripts = (node: ServerProcess): ReadonlySet<number> => {
-  const stopped = new Set<number>()
-  // A script can start another process before the signal reaches it.
-  for (let pass = 0; pass < 3; pass++) {
-    for (const pid of node.scriptPids()) {
-      node.session?.signal(pid, 'SIGSTOP')
-      stopped.add(pid)
-    }
-  }
-  return stopped
-}
+export const freezeScripts = (node: ServerProcess): ReadonlySet<number> =>
+  node.session?.freeze(() => node.scriptPids()) ?? new Set()
 
 /** Kills or freezes the scripts that run beside a server, and leaves the server alone. */
 export const signalScripts = async (

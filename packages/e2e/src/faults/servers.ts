@@ -68,6 +68,18 @@ export const freeze = async (
   return { on: [node.name] }
 }
 
+export const loseMachine = async (
+  { cluster, over }: FaultContext,
+  { target, forMs }: FaultOf<'lose-machine'>,
+): Promise<FaultEffect> => {
+  const node = await findTarget(cluster, target, over)
+  if (node === undefined) return NO_TARGET
+  const restore = await cluster.loseMachine(node)
+  await sleepOrAbort(forMs, over)
+  await restore()
+  return { on: cluster.serversOnMachine(node).map(({ name }) => name) }
+}
+
 export const begin = async (
   { cluster, over }: FaultContext,
   { activity, target }: FaultOf<'begin'>,

@@ -1,9 +1,16 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Redis } from '@switchmaster/client'
 import { expect, vi } from 'vitest'
-import { type ClientPlace, isPromotion, type LocalCluster, type LocalNode } from '../../../../e2e/src/index.js'
+import {
+  type ClientPlace,
+  isPromotion,
+  type LocalCluster,
+  type LocalNode,
+  published,
+} from '../../../../e2e/src/index.js'
 
 export const DOWN_AFTER_MS = 2500
+export const FAILOVER_TIMEOUT_MS = 10_000
 const LAG_MS = 400
 /** A busy machine delays replication and the clients' timers. */
 const SLACK_MS = 700
@@ -46,6 +53,37 @@ const lagOne = (target: Target) => lag(target, [target.replica])
 const switchover = ({ place, redis }: Target) => place.run(() => redis.switchover())
 const failover = (target: Target) => target.cluster.failover().then(() => promoted(target))
 
+const loseMachine = async ({ cluster, master, resumed }: Target) => {
+  const restore = await cluster.loseMachine(master)
+  await resumed()
+  await restore()
+  await cluster.waitHealthy({ timeoutMs: 90_000 })
+}
+
+/** The two remaining sentinels each vote for themselves. */
+const splitVote = async (target: Target) => {
+  const { cluster, master } = target
+  const voters = cluster.sentinels.filter((sentinel) => !cluster.serversOnMachine(master).includes(sentinel))
+  const askVoters = (subcommand: string, ...args: (string | number)[]) =>
+    Promise.all(voters.map((voter) => cluster.command(voter, 'SENTINEL', subcommand, cluster.masterName, ...args)))
+  // This quorum delays the election until both are ready. With this timeout, Sentinel's own retry is too late for the trial.
+  await askVoters('SET', 'quorum', 3, 'failover-timeout', 180_000)
+  await cluster.loseMachine(master)
+  await vi.waitFor(async () => {
+    for (const peers of await askVoters('SENTINELS')) expect(String(peers)).toContain('master_down')
+  }, 30_000)
+  await cluster.isolate(voters.slice(0, 1), { from: voters.slice(1) })
+  await askVoters('SET', 'quorum', 2)
+  for (const { name } of voters)
+    await cluster.events.waitFor(
+      (event) => event.kind === 'sentinel' && event.sentinel === name && event.channel === '+try-failover',
+    )
+  await cluster.heal()
+  await cluster.events.waitFor(published('-failover-abort-not-elected'))
+  await promoted(target)
+  await askVoters('SET', 'failover-timeout', FAILOVER_TIMEOUT_MS)
+}
+
 const powerLoss = async ({ cluster, master }: Target) => {
   const others = [...cluster.replicas, ...cluster.sentinels]
   await Promise.all([master, ...others].map((node) => cluster.killWithScripts(node)))
@@ -79,6 +117,7 @@ export const ROWS: Readonly<Record<string, readonly Trial[]>> = {
   ],
   "The master's process crashes": [{ inject: ({ cluster, master }) => cluster.kill(master), lossMs: CRASH }],
   "The master's machine or container dies, or it freezes": [
+    { inject: loseMachine, lossMs: CRASH },
     { inject: ({ cluster, master }) => cluster.killWithScripts(master), lossMs: CRASH },
     { inject: ({ cluster, master }) => cluster.pause(master), lossMs: CRASH },
   ],
@@ -97,27 +136,7 @@ export const ROWS: Readonly<Record<string, readonly Trial[]>> = {
     },
     lossMs: CRASH,
   })),
-  "The master's machine dies, and the sentinels' vote is split": [
-    {
-      inject: async ({ cluster, master, expectOutage }) => {
-        await cluster.killWithScripts(master)
-        // Each sentinel is made to vote for another candidate.
-        for (const [index, sentinel] of cluster.sentinels.entries())
-          await cluster.command(
-            sentinel,
-            'SENTINEL',
-            'IS-MASTER-DOWN-BY-ADDR',
-            master.host,
-            master.port,
-            1,
-            String(index).repeat(40),
-          )
-        await sleep(4 * DOWN_AFTER_MS)
-        await expectOutage()
-      },
-      lossMs: CRASH,
-    },
-  ],
+  "The master's machine dies, and the sentinels' vote is split": [{ inject: splitVote, lossMs: CRASH }],
   'The master and the client are cut off from the replicas and most sentinels': [
     {
       inject: async (target) => {

@@ -22,6 +22,8 @@ export interface LocalParts {
   readonly folder: string
   readonly nodes: readonly LocalServer[]
   readonly sentinels: readonly LocalServer[]
+  /** The data nodes of each other master that these sentinels monitor. */
+  readonly otherNodes?: readonly (readonly LocalServer[])[]
   readonly events: EventLog
   readonly recorder: Recorder
   readonly healthPollMs?: number
@@ -70,7 +72,7 @@ export class LocalCluster extends SentinelCluster<LocalNode> implements NetworkF
   }
 
   /**
-   * Kills a server together with its supervisor or its running hooks, as when a machine or a container dies. On Linux,
+   * Kills a server together with its supervisor or its running hooks, as when a container dies. On Linux,
    * that includes the child that writes a snapshot, which {@link kill} leaves running.
    */
   async killWithScripts(node: ClusterNode): Promise<void> {
@@ -89,6 +91,35 @@ export class LocalCluster extends SentinelCluster<LocalNode> implements NetworkF
     const process = this.#process(node)
     this.#note('resume', node)
     process.resume()
+  }
+
+  /** The servers that share a machine with this one, including itself. Machine N has `nodes[N]` and `sentinels[N]`. */
+  serversOnMachine(node: ClusterNode): readonly LocalNode[] {
+    const { nodes, sentinels, otherNodes = [] } = this.#parts
+    const index = (node.kind === 'sentinel' ? sentinels : nodes).indexOf(this.#process(node))
+    return [nodes, ...otherNodes, sentinels].flatMap((servers) => servers[index] ?? [])
+  }
+
+  /**
+   * Silences the machine of this server: a data node, its sentinel and all their scripts. No connection is reset. Resolves
+   * with a function that brings the machine back.
+   */
+  async loseMachine(node: ClusterNode): Promise<() => Promise<void>> {
+    const servers = this.serversOnMachine(node) as readonly LocalServer[]
+    const down = servers.find(({ state }) => state !== 'running')
+    if (down) throw new HarnessError('NODE_STATE', `Expected ${down.name} to be running, but it is ${down.state}.`)
+    for (const server of servers) {
+      this.#note('pause', server)
+      server.pause()
+    }
+    // The search for scripts takes milliseconds, which must not lie between two servers.
+    for (const server of servers) server.pauseScripts()
+    return async () => {
+      for (const server of servers.filter(({ state }) => state === 'paused')) {
+        this.#note('resume', server)
+        server.resume()
+      }
+    }
   }
 
   async stop(node: ClusterNode): Promise<void> {

@@ -1,5 +1,5 @@
 import type { Certificates } from '../certificates.js'
-import type { LocalSettings } from './options.js'
+import { type LocalSettings, settingsOfMaster } from './options.js'
 
 /** Where a server listens. */
 export interface Address {
@@ -71,27 +71,31 @@ export const dataConfig = (
     '',
   ].join('\n')
 
+const monitoring = (master: Address, { masterName, ...settings }: LocalSettings, hook?: string): string[] => [
+  `sentinel monitor ${masterName} ${master.host} ${master.port} ${settings.quorum}`,
+  `sentinel down-after-milliseconds ${masterName} ${settings.downAfterMs}`,
+  `sentinel failover-timeout ${masterName} ${settings.failoverTimeoutMs}`,
+  ...(settings.password === undefined ? [] : [`sentinel auth-pass ${masterName} ${quote(settings.password)}`]),
+  ...(hook === undefined ? [] : [`sentinel notification-script ${masterName} ${quote(hook)}`]),
+]
+
 /** The sentinel.conf a sentinel starts with. It is the sentinel's own from then on: it writes its state there. */
 export const sentinelConfig = (
   address: Listening,
-  master: Address,
+  masters: Address | readonly Address[],
   settings: LocalSettings,
   certificates: Certificates | undefined,
   hook?: string,
 ): string => {
-  const { masterName, sentinelPassword } = settings
+  const { sentinelPassword } = settings
   return [
     ...listening(address, settings, certificates),
     ...announcing('sentinel ', address),
     ...(settings.resolver ? ['sentinel resolve-hostnames yes', 'sentinel announce-hostnames yes'] : []),
-    `sentinel monitor ${masterName} ${master.host} ${master.port} ${settings.quorum}`,
-    `sentinel down-after-milliseconds ${masterName} ${settings.downAfterMs}`,
-    `sentinel failover-timeout ${masterName} ${settings.failoverTimeoutMs}`,
-    ...(settings.password === undefined ? [] : [`sentinel auth-pass ${masterName} ${quote(settings.password)}`]),
+    ...[masters].flat().flatMap((master, index) => monitoring(master, settingsOfMaster(settings, index), hook)),
     ...(sentinelPassword === undefined
       ? []
       : [`requirepass ${quote(sentinelPassword)}`, `sentinel sentinel-pass ${quote(sentinelPassword)}`]),
-    ...(hook === undefined ? [] : [`sentinel notification-script ${masterName} ${quote(hook)}`]),
     ...extra(settings.sentinelConfig),
     '',
   ].join('\n')

@@ -96,6 +96,10 @@ export interface LocalSettings {
   readonly startTimeoutMs: number
 }
 
+/** Masters that share their sentinels differ only in their names. */
+export const settingsOfMaster = (settings: LocalSettings, index: number): LocalSettings =>
+  index === 0 ? settings : { ...settings, masterName: `${settings.masterName}-${index}` }
+
 const OPTION_NAMES: OptionNames<LocalOptions> = {
   replicas: true,
   sentinels: true,

@@ -33,7 +33,16 @@ export interface LocalNode extends ClusterNode {
 export type LocalServer = LocalNode &
   Pick<
     ServerProcess,
-    'linkOptions' | 'ask' | 'launch' | 'renew' | 'pause' | 'resume' | 'end' | 'stop' | 'killWithScripts'
+    | 'linkOptions'
+    | 'ask'
+    | 'launch'
+    | 'renew'
+    | 'pause'
+    | 'pauseScripts'
+    | 'resume'
+    | 'end'
+    | 'stop'
+    | 'killWithScripts'
   >
 
 /** What one process is made from. */
@@ -82,6 +91,8 @@ interface Running {
   /** A supervised server's id is unknown until it responds. */
   pid: number | undefined
   paused: boolean
+  /** The processes that were paused with the server, and resume with it. */
+  pausedPids?: ReadonlySet<number> | undefined
 }
 
 /** One redis-server, as a data node or a sentinel: started, signalled, asked, started again. */
@@ -204,9 +215,17 @@ export class ServerProcess implements LocalNode {
     running.paused = true
   }
 
+  /** Extends a pause to the server's scripts and to the child that writes a snapshot. */
+  pauseScripts(): void {
+    const running = this.#expect('paused')
+    running.pausedPids = running.session?.freeze()
+  }
+
   resume(): void {
     const running = this.#expect('paused')
     this.#signal(running, 'SIGCONT')
+    for (const pid of running.pausedPids ?? []) running.session?.signal(pid, 'SIGCONT')
+    running.pausedPids = undefined
     running.paused = false
   }
 
@@ -220,7 +239,7 @@ export class ServerProcess implements LocalNode {
     this.#link.drop()
     this.#signal(running, signal)
     // A stopped process keeps every signal but SIGKILL until it goes on.
-    if (running.paused) this.#signal(running, 'SIGCONT')
+    if (running.paused) this.resume()
     if (this.#spec.supervisor && pid !== undefined)
       void session?.exitOf(pid).then(() => running.recordExit(null, signal))
     const repeat = setInterval(() => this.#signal(running, signal), SIGTERM_EVERY_MS)

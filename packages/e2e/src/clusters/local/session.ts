@@ -72,6 +72,19 @@ export class Session {
     }
   }
 
+  /** Stops the members that `select` returns, by default all, and returns their process IDs. */
+  freeze(select: () => readonly number[] = () => this.pids()): ReadonlySet<number> {
+    const stopped = new Set<number>()
+    // A script can start another process before the signal reaches it.
+    for (let pass = 0; pass < 3; pass++) {
+      for (const pid of select()) {
+        this.signal(pid, 'SIGSTOP')
+        stopped.add(pid)
+      }
+    }
+    return stopped
+  }
+
   /** Resolves when this member has exited. */
   async exitOf(pid: number): Promise<void> {
     while (this.has(pid)) await sleep(5)

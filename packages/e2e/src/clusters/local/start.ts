@@ -15,7 +15,13 @@ import { environmentOf } from './environment.js'
 import { BIND_SOURCE } from './network/bind-source.js'
 import { Network, type Seat } from './network/network.js'
 import { hostNameOf } from './network/resolver.js'
-import { type HookSettings, type LocalOptions, type LocalSettings, resolveLocalOptions } from './options.js'
+import {
+  type HookSettings,
+  type LocalOptions,
+  type LocalSettings,
+  resolveLocalOptions,
+  settingsOfMaster,
+} from './options.js'
 import { freePorts } from './ports.js'
 import { buildPreload, mergeEnv } from './preload.js'
 import { Recorder } from './recorder.js'
@@ -33,6 +39,9 @@ const publicAddress = (listening: Listening): Address => listening.announced ?? 
 
 const hostAndPort = ({ host, port }: Address): string => `${host}:${port}`
 
+/** One cluster for each master. They share their sentinels and events, and closing one ends the servers of all. */
+type Clusters = readonly [LocalCluster, ...LocalCluster[]]
+
 /** Everything that has been opened so far, so that a start that fails half-way can be undone. */
 class ClusterResources {
   readonly settings: LocalSettings
@@ -45,7 +54,6 @@ class ClusterResources {
   certificates: Certificates | undefined
   network: Network | undefined
   readonly #addresses = new Map<string, Listening>()
-  readonly #sentinels: Listening[] = []
   readonly #bindSource: string
   #diskEnv: NodeJS.ProcessEnv | undefined
   #isDisposed = false
@@ -58,13 +66,25 @@ class ClusterResources {
     this.reaper = new Reaper(folder)
   }
 
-  /** Installs the scripts, and chooses every address now, because a supervisor needs the sentinels' before they start. */
+  /**
+   * Chooses every address before any server starts, because a supervisor needs the sentinels'. The ports come from one
+   * request, because the kernel can offer a port again for as long as no server listens on it.
+   */
+  async chooseAddresses(dataNodes: number): Promise<void> {
+    const names = [...indexes(dataNodes).map((index) => `redis-${index}`), ...this.#sentinelNames]
+    const ports = await freePorts(this.settings.host, names.length)
+    for (const [index, name] of names.entries()) {
+      const port = ports[index] as number
+      const seat = await this.#seatOf(name)
+      const front = seat.publish(port)
+      const announced = this.settings.resolver ? { ...front, host: hostNameOf(front.host) } : front
+      this.#addresses.set(name, { host: seat.host, port, ...(announced.host === seat.host ? {} : { announced }) })
+    }
+  }
+
   async prepareHooks({ scripts, cli }: HookSettings): Promise<void> {
     await copyScripts(scripts, this.scripts)
     if (this.network) await buildPreload(BIND_SOURCE, this.#bindSource, [cli])
-    for (const index of indexes(1 + this.settings.replicas)) await this.#addressOf(`redis-${index}`)
-    for (const index of indexes(this.settings.sentinels))
-      this.#sentinels.push(await this.#addressOf(`sentinel-${index}`))
   }
 
   /** The scripts of an earlier release have no listener, and Sentinel runs their hook. */
@@ -81,7 +101,7 @@ class ClusterResources {
   async launch(kind: NodeKind, index: number, config: (address: Listening) => string): Promise<ServerProcess> {
     const { redisServer, startTimeoutMs, resolver, hooks } = this.settings
     const name = `${kind}-${index}`
-    const listening = await this.#addressOf(name)
+    const listening = this.#addressOf(name)
     const { events, reaper } = this
     const folder = join(this.folder, name)
     const supervisor = join(this.scripts, SUPERVISOR)
@@ -95,7 +115,11 @@ class ClusterResources {
       reaper,
       events,
       config: config(listening),
-      env: mergeEnv(resolver?.serverEnv, this.#diskEnv, hooks && this.#scriptEnv(kind, listening, folder, hooks)),
+      env: mergeEnv(
+        resolver?.serverEnv,
+        this.#diskEnv,
+        hooks && this.#scriptEnv(kind, index, listening, folder, hooks),
+      ),
       hasScripts: hooks !== undefined,
       hasSlowData: kind === 'redis' && hasSlowData(this.settings.config),
       supervisor: hooks && kind === 'redis' ? supervisor : undefined,
@@ -120,19 +144,21 @@ class ClusterResources {
     await this.reaper.close()
   }
 
-  async #addressOf(name: string): Promise<Listening> {
-    const chosen = this.#addresses.get(name)
-    if (chosen) return chosen
-    const seat = await this.#seatOf(name)
-    const [port] = (await freePorts(seat.host, 1)) as [number]
-    const front = seat.publish(port)
-    const announced = this.settings.resolver ? { ...front, host: hostNameOf(front.host) } : front
-    const listening = { host: seat.host, port, ...(announced.host === seat.host ? {} : { announced }) }
-    this.#addresses.set(name, listening)
-    return listening
+  get #sentinelNames(): readonly string[] {
+    return indexes(this.settings.sentinels).map((index) => `sentinel-${index}`)
   }
 
-  #scriptEnv(kind: NodeKind, listening: Listening, folder: string, { cli }: HookSettings): NodeJS.ProcessEnv {
+  #addressOf(name: string): Listening {
+    return this.#addresses.get(name) as Listening
+  }
+
+  #scriptEnv(
+    kind: NodeKind,
+    index: number,
+    listening: Listening,
+    folder: string,
+    { cli }: HookSettings,
+  ): NodeJS.ProcessEnv {
     const shared = {
       SWITCHMASTER_SERVER: this.settings.redisServer,
       SWITCHMASTER_CLI: cli,
@@ -142,11 +168,12 @@ class ClusterResources {
     }
     if (kind === 'sentinel')
       return { ...shared, FAILOVER_HOOK: undefined, SWITCHMASTER_SENTINEL_CONF: join(folder, 'redis.conf') }
+    const { masterName } = settingsOfMaster(this.settings, Math.floor(index / (1 + this.settings.replicas)))
     return {
       ...shared,
       SWITCHMASTER_ADDRESS: hostAndPort(publicAddress(listening)),
-      REDIS_SENTINELS: this.#sentinels.map(publicAddress).map(hostAndPort).join(','),
-      REDIS_SENTINEL_MASTER_NAME: this.settings.masterName,
+      REDIS_SENTINELS: this.#sentinelNames.map((name) => hostAndPort(publicAddress(this.#addressOf(name)))).join(','),
+      REDIS_SENTINEL_MASTER_NAME: masterName,
       // An undefined value hides the variable that this process may have for another cluster.
       REDIS_SENTINEL_PASSWORD: this.settings.sentinelPassword,
       REDIS_SENTINEL_USERNAME: undefined,
@@ -184,11 +211,13 @@ const waitForListener = (sentinel: ServerProcess, timeoutMs: number): Promise<tr
     { timeoutMs, everyMs: 20, what: `the hook's listener on ${sentinel.name}` },
   )
 
-const assemble = async (resources: ClusterResources): Promise<LocalCluster> => {
+const assemble = async (resources: ClusterResources, masterCount: number): Promise<Clusters> => {
   const { settings, folder, events, recorder } = resources
+  const nodesPerMaster = 1 + settings.replicas
+  const dataNodes = masterCount * nodesPerMaster
   if (settings.network === 'proxied') resources.network = await Network.open()
   if (settings.tls !== 'off') {
-    const hosts = resources.network?.hosts(1 + settings.replicas + settings.sentinels) ?? [settings.host]
+    const hosts = resources.network?.hosts(dataNodes + settings.sentinels) ?? [settings.host]
     const names = settings.resolver ? hosts.map(hostNameOf) : []
     resources.certificates = await makeCertificates(join(folder, TLS_FOLDER), ...hosts, ...names)
   }
@@ -196,17 +225,21 @@ const assemble = async (resources: ClusterResources): Promise<LocalCluster> => {
   if (settings.hooks) await resources.prepareHooks(settings.hooks)
   const hook = settings.hooks && !resources.listener ? join(resources.scripts, HOOK) : undefined
   const { certificates } = resources
+  const launchNode = (index: number, master?: Address): Promise<ServerProcess> =>
+    resources.launch('redis', index, (address) => dataConfig(address, master, settings, certificates))
+  const addReplicas = (master: ServerProcess, group: number): Promise<ServerProcess[]> =>
+    Promise.all([
+      master,
+      ...indexes(settings.replicas).map((index) => launchNode(group * nodesPerMaster + 1 + index, master)),
+    ])
+  await resources.chooseAddresses(dataNodes)
   // The master first: a replica that finds nobody at its first try waits a second before the next.
-  const master = await resources.launch('redis', 0, (address) => dataConfig(address, undefined, settings, certificates))
-  const [replicas, sentinels] = await Promise.all([
-    Promise.all(
-      indexes(settings.replicas).map((index) =>
-        resources.launch('redis', index + 1, (address) => dataConfig(address, master, settings, certificates)),
-      ),
-    ),
+  const masters = await Promise.all(indexes(masterCount).map((group) => launchNode(group * nodesPerMaster)))
+  const [groups, sentinels] = await Promise.all([
+    Promise.all(masters.map(addReplicas)),
     Promise.all(
       indexes(settings.sentinels).map(async (index) => {
-        const configure = (address: Listening) => sentinelConfig(address, master, settings, certificates, hook)
+        const configure = (address: Listening) => sentinelConfig(address, masters, settings, certificates, hook)
         const sentinel = await resources.launch('sentinel', index, configure)
         await recorder.attach(sentinel)
         if (resources.listener) await waitForListener(sentinel, settings.startTimeoutMs)
@@ -214,21 +247,27 @@ const assemble = async (resources: ClusterResources): Promise<LocalCluster> => {
       }),
     ),
   ])
-  const cluster = new LocalCluster({
-    masterName: settings.masterName,
-    envAt: (sentinel) => environmentOf(sentinel, settings, certificates),
-    network: resources.network,
-    folder,
-    nodes: [master, ...replicas],
-    sentinels,
-    events,
-    recorder,
-    // Such a cluster takes long to heal, and each look at it opens connections.
-    ...(hasSlowData(settings.config) && { healthPollMs: 150 }),
-    dispose: () => resources.dispose(),
-  })
-  await waitUntilFormed(cluster, replicas, settings)
-  return cluster
+  const clusters: LocalCluster[] = []
+  for (const [group, nodes] of groups.entries()) {
+    const own = settingsOfMaster(settings, group)
+    const cluster = new LocalCluster({
+      masterName: own.masterName,
+      envAt: (sentinel) => environmentOf(sentinel, own, certificates),
+      network: resources.network,
+      folder,
+      nodes,
+      otherNodes: groups.filter((other) => other !== nodes),
+      sentinels,
+      events,
+      recorder,
+      // Such a cluster takes long to heal, and each look at it opens connections.
+      ...(hasSlowData(settings.config) && { healthPollMs: 150 }),
+      dispose: () => resources.dispose(),
+    })
+    await waitUntilFormed(cluster, nodes.slice(1), settings)
+    clusters.push(cluster)
+  }
+  return clusters as [LocalCluster, ...LocalCluster[]]
 }
 
 /** Makes a replica acknowledge its offset now. REPLCONF GETACK has no reply, so it needs a connection of its own and takes PING's. */
@@ -252,12 +291,11 @@ export const waitUntilFormed = async (
   await cluster.command(master, 'WAIT', replicas.length, startTimeoutMs)
 }
 
-/** Starts a cluster from complete settings, which can include a resolver. */
-export const startWithSettings = async (settings: LocalSettings): Promise<LocalCluster> => {
+const startClusters = async (settings: LocalSettings, masterCount: number): Promise<Clusters> => {
   for (let attempt = 1; ; attempt++) {
     const resources = new ClusterResources(settings, await mkdtemp(join(tmpdir(), 'switchmaster-')))
     try {
-      return await assemble(resources)
+      return await assemble(resources, masterCount)
     } catch (error) {
       await resources.dispose()
       const portTaken = error instanceof HarnessError && error.code === 'PORT_TAKEN'
@@ -265,6 +303,14 @@ export const startWithSettings = async (settings: LocalSettings): Promise<LocalC
     }
   }
 }
+
+/** Starts a cluster from complete settings, which can include a resolver. */
+export const startWithSettings = async (settings: LocalSettings): Promise<LocalCluster> =>
+  (await startClusters(settings, 1))[0]
+
+/** Starts several masters with their own replicas, on the same machines and under the same sentinels. */
+export const startMasters = async (count: number, options: LocalOptions): Promise<Clusters> =>
+  startClusters(resolveLocalOptions(options, process.env), count)
 
 /**
  * Starts a Redis Sentinel cluster of local processes and waits until it is healthy. The processes and their files are

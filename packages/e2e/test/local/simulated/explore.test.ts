@@ -42,6 +42,16 @@ describe('explore --simulate', { timeout: 900_000 }, () => {
     expect(await explore('--simulate', '--plan', savePlan({ ...plan, steps }))).toContain('1 of 1 schedules passed')
   })
 
+  it("passes when a durable client loses the master's machine, which then returns", async () => {
+    const file = savePlan({
+      ...withDurability(drawSimulatedPlan(7115, true), true),
+      class: 'crash',
+      steps: [{ atMs: 200, fault: { kind: 'lose-machine', target: 'master', forMs: 6000 } }],
+      lastsMs: 8000,
+    })
+    expect(await explore('--simulate', '--plan', file)).toContain('1 of 1 schedules passed')
+  })
+
   it('passes when only a faulty sentinel names the new master', async () => {
     const file = savePlan({
       ...drawSimulatedPlan(7115, false),

@@ -15,7 +15,7 @@ import {
 } from '../../../../../e2e/src/index.js'
 import { replicated } from '../../delivery/staged.js'
 import { optionsFor } from '../../support.js'
-import { DOWN_AFTER_MS, ROWS, type Trial } from '../rows.js'
+import { DOWN_AFTER_MS, FAILOVER_TIMEOUT_MS, ROWS, type Trial } from '../rows.js'
 
 // The trials with slow data mostly wait for their servers.
 vi.setConfig({ maxConcurrency: 3, testTimeout: 240_000 })
@@ -49,7 +49,7 @@ const violationsIn = async (
     hooks,
     network: 'proxied',
     downAfterMs: DOWN_AFTER_MS,
-    failoverTimeoutMs: 10_000,
+    failoverTimeoutMs: FAILOVER_TIMEOUT_MS,
     sentinelConfig: { 'sentinel parallel-syncs': 'mymaster 10' },
     config: { ...shippedConfig(), ...config, ...(during && { ...slowDataConfig(), appendonly: 'yes' }) },
   }

@@ -31,6 +31,8 @@ export const outagesIn = ({ evidence }: Recording): readonly Outage[] =>
     }
     if (line.kind !== 'played' || line.type === undefined || HARMLESS.includes(line.type)) return []
     const { type, on, at, until } = line
+    // Two names in one outage would mean only the link between them.
+    if (type === 'lose-machine') return on.map((name) => ({ type: 'freeze', on: [name], at, until }))
     if (type === 'crash-leader') {
       // This fault is armed at `at`, and the leader is down from `until` to its restart.
       const restart = evidence.find(

@@ -92,6 +92,9 @@ export class SimulatedServer implements LocalServer {
     this.state = 'paused'
   }
 
+  /** A simulated server has no processes beside it. */
+  pauseScripts(): void {}
+
   resume(): void {
     this.#expect('paused')
     this.state = 'running'

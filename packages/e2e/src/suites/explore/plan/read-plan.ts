@@ -62,6 +62,7 @@ const faultIn = (cluster: ClusterSettings): Schema => {
     'delay-hook': { afterMs: forMs },
     'repeat-hook': { afterMs: forMs },
     freeze: { target: end, forMs },
+    'lose-machine': { target, forMs },
     block: { forMs },
     busy: { turnsMs: arrayOf(milliseconds(LONGEST_PLAN_MS)) },
     'slow-script': { forMs: milliseconds(LONGEST_PLAN_MS) },

@@ -74,6 +74,13 @@ export const SCENARIOS: readonly Scenario[] = [
     expected: { ...CRASH, maxGapMs: AFTER_FREEZE_MS + FIRST_ACK_MS + ACCEPTED_BY_REPLICAS_MS },
   },
   {
+    name: 'machine-lost',
+    title: "The master's machine goes silent, together with the first sentinel",
+    steps: [{ atMs: 0, fault: { kind: 'lose-machine', target: 'master', forMs: TO_THE_END_MS } }],
+    lastsMs: AFTER_FREEZE_MS + WATCH_MS,
+    expected: { ...CRASH, maxGapMs: AFTER_FREEZE_MS + FIRST_ACK_MS },
+  },
+  {
     name: 'short-freeze',
     title: 'The master is frozen for half of down-after: no failover occurs',
     steps: [{ atMs: 0, fault: { kind: 'freeze', target: 'master', forMs: DOWN_AFTER_MS / 2 } }],
