@@ -13,8 +13,9 @@ export { settingsFrom } from './clients/settings.js'
 export { switchmasterWith } from './clients/switchmaster.js'
 export { findRedisServer } from './clusters/local/binary.js'
 export { shippedConfig } from './clusters/local/server-scripts.js'
+export { startMasters } from './clusters/local/start.js'
 export { switchesOf } from './clusters/master.js'
-export { parseInfo } from './clusters/observe.js'
+export { parseInfo, untilInfo } from './clusters/observe.js'
 export {
   causeFailover,
   type FailoverTimes,

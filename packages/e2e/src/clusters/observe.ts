@@ -1,4 +1,5 @@
 import { messageOf } from '../base/errors.js'
+import { type UntilOptions, until } from '../base/wait.js'
 import type { Cluster, ClusterNode, NodeKind } from './cluster.js'
 import type { ClusterView, DataNodeView, SentinelView } from './health.js'
 import type { MasterReport } from './master.js'
@@ -22,6 +23,19 @@ export const parseInfo = (info: string): ReadonlyMap<string, string> => {
   }
   return values
 }
+
+/** Waits until a server's INFO meets a condition. `what` completes "waiting for redis-0 to ...". */
+export const untilInfo = (
+  cluster: Pick<Cluster, 'command'>,
+  node: ClusterNode,
+  holds: (info: ReadonlyMap<string, string>) => boolean,
+  { what, ...wait }: UntilOptions,
+): Promise<unknown> =>
+  until(async () => holds(parseInfo(String(await cluster.command(node, 'INFO')))) || undefined, {
+    everyMs: 100,
+    ...wait,
+    what: `${node.name} to ${what}`,
+  })
 
 const viewData = async (ask: Ask, node: ClusterNode): Promise<DataNodeView> => {
   const base = { name: node.name, address: `${node.host}:${node.port}` }

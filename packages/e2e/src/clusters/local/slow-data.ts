@@ -1,9 +1,8 @@
 // Slow data is a small data set that behaves like a large one: the servers sleep for each key that they save or load.
 import { messageOf } from '../../base/errors.js'
-import { until } from '../../base/wait.js'
 import { type Activity, activityOf } from '../activity.js'
 import type { Cluster, ClusterNode } from '../cluster.js'
-import { parseInfo } from '../observe.js'
+import { untilInfo } from '../observe.js'
 import { findRedisServer, isRedis6 } from './binary.js'
 
 /** These keys outnumber those of a test's traffic, so the durations stay steady. No traffic uses their database. */
@@ -42,13 +41,7 @@ export const beginActivity = async (
   replica: ClusterNode,
   signal?: AbortSignal,
 ): Promise<void> => {
-  const untilInfo = (node: ClusterNode, what: string, holds: (info: ReadonlyMap<string, string>) => boolean) =>
-    until(async () => holds(parseInfo(String(await cluster.command(node, 'INFO')))) || undefined, {
-      what: `${node.name} to ${what}`,
-      timeoutMs: 60_000,
-      everyMs: 100,
-      signal,
-    })
+  const wait = { timeoutMs: 60_000, signal }
   const askAll = async (name: string, ...args: string[]): Promise<void> => {
     for (const node of cluster.nodes)
       await cluster.command(node, name, ...args).catch((error) => {
@@ -58,9 +51,9 @@ export const beginActivity = async (
   if (activity === 'snapshot') await askAll('BGSAVE', 'SCHEDULE')
   else await cluster.kill(replica).then(() => cluster.start(replica))
   if (activity === 'rewrite') {
-    await untilInfo(replica, 'replicate', (info) => info.get('master_link_status') === 'up')
+    await untilInfo(cluster, replica, (info) => info.get('master_link_status') === 'up', { ...wait, what: 'replicate' })
     await askAll('BGREWRITEAOF')
   }
   const witness = activity === 'snapshot' ? cluster.master : replica
-  await untilInfo(witness, `begin a ${activity}`, (info) => activityOf(info) === activity)
+  await untilInfo(cluster, witness, (info) => activityOf(info) === activity, { ...wait, what: `begin a ${activity}` })
 }

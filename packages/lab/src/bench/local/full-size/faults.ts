@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type ClusterNode, type LocalCluster, published } from '@switchmaster/e2e'
-import { until } from '@switchmaster/e2e/internal'
+import { untilInfo } from '@switchmaster/e2e/internal'
 
 export interface SizedFault {
   readonly title: string
@@ -10,15 +10,11 @@ export interface SizedFault {
   readonly run: (cluster: LocalCluster, signal: AbortSignal) => Promise<void>
 }
 
-const RECOVERY_TIMEOUT_MS = 600_000
+const RECOVERY = { timeoutMs: 600_000 } as const
 
-const untilInfo = (cluster: LocalCluster, node: ClusterNode, pattern: RegExp, signal?: AbortSignal): Promise<unknown> =>
-  until(async () => pattern.test(String(await cluster.command(node, 'INFO').catch(() => ''))) || undefined, {
-    timeoutMs: RECOVERY_TIMEOUT_MS,
-    everyMs: 100,
-    what: `${node.name} to show ${pattern}`,
-    signal,
-  })
+const isComplete = (info: ReadonlyMap<string, string>): boolean =>
+  ['loading', 'aof_rewrite_in_progress', 'aof_rewrite_scheduled'].every((field) => info.get(field) === '0') &&
+  (info.get('role') === 'master' || info.get('master_link_status') === 'up')
 
 /** Waits until these nodes have their data in memory and in the AOF, and the cluster is healthy. */
 export const untilComplete = async (
@@ -26,9 +22,8 @@ export const untilComplete = async (
   nodes: readonly ClusterNode[],
   signal: AbortSignal,
 ): Promise<void> => {
-  const complete = /\nloading:0.*aof_rewrite_in_progress:0\s+aof_rewrite_scheduled:0.*(role:master|link_status:up)/s
-  for (const node of nodes) await untilInfo(cluster, node, complete, signal)
-  await cluster.waitHealthy({ timeoutMs: RECOVERY_TIMEOUT_MS, signal })
+  for (const node of nodes) await untilInfo(cluster, node, isComplete, { ...RECOVERY, signal, what: 'have its data' })
+  await cluster.waitHealthy({ ...RECOVERY, signal })
 }
 
 export const SIZED_FAULTS: Readonly<Record<string, SizedFault>> = {
@@ -39,7 +34,11 @@ export const SIZED_FAULTS: Readonly<Record<string, SizedFault>> = {
       const since = performance.now()
       await cluster.failover()
       await cluster.events.waitFor(published('+switch-master'), { since, signal })
-      await untilInfo(cluster, master, /role:slave/, signal)
+      await untilInfo(cluster, master, (info) => info.get('role') === 'slave', {
+        ...RECOVERY,
+        signal,
+        what: 'be demoted',
+      })
       await untilComplete(cluster, cluster.nodes, signal)
     },
   },
@@ -47,7 +46,10 @@ export const SIZED_FAULTS: Readonly<Record<string, SizedFault>> = {
     title: 'Crash during a snapshot',
     async prepare(cluster) {
       await cluster.command(cluster.master, 'BGSAVE', 'SCHEDULE')
-      await untilInfo(cluster, cluster.master, /rdb_bgsave_in_progress:1/)
+      await untilInfo(cluster, cluster.master, (info) => info.get('rdb_bgsave_in_progress') === '1', {
+        ...RECOVERY,
+        what: 'begin a snapshot',
+      })
       // The writes that the fork has held up are no part of the crash.
       await sleep(200)
     },
