@@ -6,6 +6,7 @@ import { readEnvironment } from './environment.js'
 import { CLIENTS_COMPARED } from './jobs/metrics.js'
 import { measureAll, remarksOf, samplesOf, unhandledRejectionsOf } from './jobs/run-jobs.js'
 import { estimate, schedule } from './jobs/schedule.js'
+import { machineSummary } from './lost-machine/summary.js'
 import { showTable } from './measuring/result-table.js'
 import { type BenchOptions, readOptions, USAGE } from './options.js'
 import { comparisonTable, ratesTable, throughputCases } from './speed/throughput-report.js'
@@ -21,7 +22,7 @@ const measure = async (plan: BenchOptions, say: (line: string) => void, signal: 
   const load = all.reduce((sum, run) => sum + run.load, 0) / all.length
   return {
     where: [
-      `1 master, 2 replicas, 3 sentinels, down-after ${DOWN_AFTER_MS / 1000} s, ${WRITERS} writers, ${plan.runs} ${plan.runs === 1 ? 'run' : 'runs'}`,
+      `Unless a scenario differs: 1 master, 2 replicas, 3 sentinels, down-after ${DOWN_AFTER_MS / 1000} s, ${WRITERS} writers, ${plan.runs} ${plan.runs === 1 ? 'run' : 'runs'}`,
       `redis ${where.redis}, ${names.join(', ')}, Node.js ${where.node}, ` +
         `${where.processors} CPUs, load average ${where.load.toFixed(2)} before, ${load.toFixed(2)} during the runs`,
     ],
@@ -29,6 +30,7 @@ const measure = async (plan: BenchOptions, say: (line: string) => void, signal: 
     below: [
       ...(throughput.length > 0 ? [ratesTable(throughput), comparisonTable(throughput)].map(showTable) : []),
       ...all.flatMap(({ table }) => (table ? [showTable(table)] : [])),
+      machineSummary(samplesOf(all)),
       [...remarksOf(all), ...unhandledRejectionsOf(all)],
     ],
     details: { ...where, all },

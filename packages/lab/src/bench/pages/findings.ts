@@ -1,11 +1,13 @@
 // The sentences in this file describe the committed run, so read them again after a new one.
 
 import { type FaultKind, PUBLISHED_FAULTS } from '../local/faults/scenarios.js'
+import { SETS } from '../local/jobs/job.js'
 import { ratioOf } from '../local/measuring/interleave.js'
 import { DURABLE, OURS, PLAIN, POLLING, TUNED, WITH_WAIT } from '../local/setup/clients.js'
 import type { ThroughputCase } from '../local/speed/throughput.js'
 import { compare, throughputCases } from '../local/speed/throughput-report.js'
 import { DEFAULTS, type Row, rowCalled } from '../local/speed/throughput-rows.js'
+import { summarize } from '../statistics.js'
 import { paragraph, range } from './prose.js'
 import { columnOf, faultsOf, figureOf, type ResultSets, show } from './results.js'
 import { headlineTable } from './tables.js'
@@ -45,6 +47,14 @@ const faultRuns = ({ published, losses, scripts }: ResultSets): string =>
 const downtimeWithScripts = ({ scripts }: ResultSets, kind: FaultKind, client: string): string =>
   show(figureOf(scripts, `${kind}-downtime`, client).median, 'ms')
 
+const lostMachine = (sets: ResultSets): string => {
+  const { count, median, worst } = summarize(
+    SETS['lost-machine'].kinds.flatMap((kind) => figureOf(sets['lost-machine'], `${kind}-downtime`, OURS).values),
+  )
+  return `In ${count} losses of the master's whole machine, with the scripts and half of them under CPU load, Switchmaster's median
+    downtime was ${show(median, 'ms')} and its worst ${show(worst, 'ms')}.`
+}
+
 /** Compares `durable: true` with our default, row by row, in both tables of the set `durable`. */
 const durableCost = ({ durable }: ResultSets): string => {
   const rates = (client: string): number[] => columnOf(durable, 'exactly-once', client).map(Number.parseFloat)
@@ -69,8 +79,8 @@ export const headline = (sets: ResultSets): string =>
   [
     headlineTable(sets),
     paragraph(
-      `These are medians of ${faultRuns(sets)} runs; the last two faults ran only on plain servers. The crash kills the Redis process. If its
-      supervisor script dies too, as with a whole machine, Switchmaster's downtime is ${downtimeWithScripts(sets, 'kill-supervisor-scripts', OURS)}.`,
+      `These are medians of ${faultRuns(sets)} runs; the last two faults ran only on plain servers. The crash kills the Redis process.
+      ${lostMachine(sets)}`,
     ),
     paragraph(
       `With 64 or more small commands in flight, the default is ${againstIoredis(sets, 'reads', 'writes')} times as fast as ioredis with auto-pipelining, and

@@ -5,7 +5,7 @@ import type { KindSetName } from '../kind/metrics.js'
 import type { Environment } from '../local/environment.js'
 import type { Kind, SetName } from '../local/jobs/job.js'
 import type { Run } from '../local/jobs/run-jobs.js'
-import { DURABLE, FENCED, OURS, PLAIN, POLLING, TUNED, WITH_WAIT } from '../local/setup/clients.js'
+import { DURABLE, FENCED, OURS, PLAIN, POLLING, TUNED, WITH_TIMEOUTS, WITH_WAIT } from '../local/setup/clients.js'
 import type { Machine } from '../machine.js'
 import { showValue } from '../show-value.js'
 
@@ -45,6 +45,7 @@ export const LABELS: Readonly<Record<string, string>> = {
   [PLAIN]: 'ioredis',
   [TUNED]: 'ioredis, tuned',
   [WITH_WAIT]: 'ioredis, tuned + WAIT',
+  [WITH_TIMEOUTS]: 'ioredis, tuned + timeouts',
   'iovalkey-tuned': 'iovalkey, tuned',
   'node-redis': 'node-redis',
   [POLLING]: 'node-redis, tuned',

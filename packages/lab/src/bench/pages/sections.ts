@@ -11,7 +11,14 @@ import { medianOf } from '../statistics.js'
 import { findings, headline } from './findings.js'
 import { paragraph, range } from './prose.js'
 import { faultsOf, type KindResultSets, type LocalResults, type ResultSets } from './results.js'
-import { faultTable, fullSizeTable, kubernetesTables, memoryTable, replicaKillTable } from './tables.js'
+import {
+  faultTable,
+  fullSizeTable,
+  kubernetesTables,
+  lostMachineTable,
+  memoryTable,
+  replicaKillTable,
+} from './tables.js'
 
 const machine = ({ date, commit, processors, cpu }: Machine): string =>
   `Measured on ${date} at commit \`${commit}\`, on a shared virtual machine with ${processors} cores (${cpu}).`
@@ -97,6 +104,14 @@ export const sectionsOf = (sets: ResultSets, onKind: KindResultSets): Readonly<R
   'scripts-method': bullets(faultMethod(sets.scripts)),
   'full-size': fullSizeTable(sets['full-size']),
   'full-size-method': tableMethod(sets['full-size']),
+  'lost-machine': lostMachineTable(sets['lost-machine']),
+  'ten-masters': lostMachineTable(sets['ten-masters']),
+  'lost-machine-method': bullets(
+    (['lost-machine', 'ten-masters'] as const).map(
+      (name) =>
+        `The set \`${name}\`: ${tableMethod(sets[name])} Attempts repeated because they gave no result: ${failedAttempts(sets[name])}.`,
+    ),
+  ),
   'overhead-method': tableMethod(sets.overhead),
   'durable-method': tableMethod(sets.durable),
   kubernetes: kubernetesTables(onKind),

@@ -2,6 +2,8 @@ import type { Metric } from '../benchmark.js'
 import type { FaultKind } from '../local/faults/scenarios.js'
 import { SIZED_SCENARIOS } from '../local/full-size/full-size.js'
 import { SETS } from '../local/jobs/job.js'
+import { MACHINE_KINDS, MACHINE_SCENARIOS } from '../local/lost-machine/scenarios.js'
+import { electionsOf } from '../local/lost-machine/summary.js'
 import { markdownTable } from '../local/measuring/result-table.js'
 import { DURABLE, OURS, PACKAGES, POLLING, TUNED, WITH_WAIT } from '../local/setup/clients.js'
 import {
@@ -51,6 +53,23 @@ export const fullSizeTable = (results: Figures): string =>
         cell('errors', 'count', client),
       ])
     }),
+  )
+
+export const lostMachineTable = (results: Figures): string =>
+  markdownTable(
+    ['Scenario', 'Failed elections', 'Client', 'Downtime', 'Lost', 'Errors', 'Ran twice'],
+    MACHINE_KINDS.flatMap((kind) =>
+      clientsOf(results, `${kind}-lost`).map((client, index) => [
+        ...(index === 0
+          ? [MACHINE_SCENARIOS[kind].title, electionsOf(figureOf(results, `${kind}-elections`).values)]
+          : ['', '']),
+        labelOf(client),
+        medianAndWorst(figureOf(results, `${kind}-downtime`, client), 'ms'),
+        ...['lost', 'errors', 'repeated'].map((impact) =>
+          medianAndWorst(figureOf(results, `${kind}-${impact}`, client), 'count'),
+        ),
+      ]),
+    ),
   )
 
 export const replicaKillTable = (results: Results): string =>

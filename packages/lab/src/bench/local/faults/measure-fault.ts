@@ -31,6 +31,9 @@ const PING_PERIOD_MS = 1_000
 /** By this time a leader has promoted a replica, which Sentinel alone would not have announced yet. */
 const LEADER_DEATH_MS = 600
 
+/** The time of steady traffic before a fault. */
+export const randomLeadMs = (): number => TIMELINE.leadMs + Math.random() * PING_PERIOD_MS
+
 export interface FaultResult {
   readonly samples: readonly Sample[]
   /** What was unusual about the run. It counts like any other. */
@@ -81,7 +84,7 @@ const runFault = async (
   const { master, sentinels, replicas } = cluster
   const leader = sentinels[run % sentinels.length]
   const fault = await faultOf(scenario, cluster, leader)
-  const leadMs = TIMELINE.leadMs + Math.random() * PING_PERIOD_MS
+  const leadMs = randomLeadMs()
   const isProbed = (scenario.fault === 'kill' || scenario.fault === 'pause') && !lagMs && !scripts
   await using prober = isProbed ? watchForPromotion(replicas, leadMs + FAULT_MS) : undefined
   if (lagMs) await cluster.delay(master, replicas, lagMs)

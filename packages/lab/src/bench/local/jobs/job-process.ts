@@ -9,6 +9,8 @@ import { measureFault } from '../faults/measure-fault.js'
 import { measureMessageDelay } from '../faults/message-delay.js'
 import { isFaultKind } from '../faults/scenarios.js'
 import { measureFullSize } from '../full-size/full-size.js'
+import { measureLostMachine } from '../lost-machine/lost-machine.js'
+import { isMachineKind } from '../lost-machine/scenarios.js'
 import { measureFleet } from '../overhead/fleet.js'
 import { measureLossCost } from '../overhead/loss-cost.js'
 import { measureReads } from '../replica-reads/read-throughput.js'
@@ -41,6 +43,7 @@ const perform = async ({
   ...selection
 }: Job): Promise<Measurements> => {
   if (isFaultKind(kind)) return measureFault(kind, clients, run, signal)
+  if (isMachineKind(kind)) return measureLostMachine(kind, clients, run, signal)
   const adapters = clients.map(clientCalled)
   switch (kind) {
     case 'held':

@@ -2,6 +2,7 @@ import type { Sample } from '../../benchmark.js'
 import type { ScenarioSet } from '../../common-options.js'
 import type { FaultResult } from '../faults/measure-fault.js'
 import { FAULT_KINDS, type FaultKind, PUBLISHED_FAULTS, SCRIPT_FAULTS, scenarioOf } from '../faults/scenarios.js'
+import { MACHINE_KINDS, type MachineKind } from '../lost-machine/scenarios.js'
 import type { ResultTable } from '../measuring/result-table.js'
 import type { ThroughputCase } from '../speed/throughput.js'
 import type { Selection } from '../speed/throughput-rows.js'
@@ -29,10 +30,10 @@ const OTHER_KINDS = [
   'soak',
   'full-size',
 ] as const
-export type Kind = FaultKind | (typeof OTHER_KINDS)[number]
+export type Kind = FaultKind | MachineKind | (typeof OTHER_KINDS)[number]
 
 /** What can be measured. */
-export const KINDS: readonly Kind[] = [...FAULT_KINDS, ...OTHER_KINDS]
+export const KINDS: readonly Kind[] = [...FAULT_KINDS, ...MACHINE_KINDS, ...OTHER_KINDS]
 
 const LOSS_KINDS: readonly FaultKind[] = PUBLISHED_FAULTS.filter((kind) => {
   const { fault, lagMs } = scenarioOf(kind)
@@ -56,9 +57,20 @@ export const SETS: Readonly<Record<SetName, ScenarioSet<Kind>>> = {
   durable: { file: 'docs/benchmarks/durable.json', kinds: ['exactly-once', 'mixed'] },
   scripts: { file: 'docs/benchmarks/scripts.json', kinds: SCRIPT_FAULTS },
   'full-size': { file: 'docs/benchmarks/full-size.json', kinds: ['full-size'] },
+  'lost-machine': { file: 'docs/benchmarks/lost-machine.json', kinds: ['machine-idle', 'machine-busy'] },
+  'ten-masters': { file: 'docs/benchmarks/ten-masters.json', kinds: ['ten-masters-scripts', 'ten-masters-plain'] },
 }
 
-export type SetName = 'published' | 'speed' | 'losses' | 'overhead' | 'durable' | 'scripts' | 'full-size'
+export type SetName =
+  | 'published'
+  | 'speed'
+  | 'losses'
+  | 'overhead'
+  | 'durable'
+  | 'scripts'
+  | 'full-size'
+  | 'lost-machine'
+  | 'ten-masters'
 
 /** One piece of work for a process of its own. */
 export interface Job extends Selection {

@@ -3,6 +3,7 @@ import type { Benchmark, Goal, Metric } from '../../benchmark.js'
 import { HELD } from '../faults/held-writes.js'
 import { FAULT_KINDS, scenarioOf } from '../faults/scenarios.js'
 import { SIZED_SCENARIOS } from '../full-size/full-size.js'
+import { DOWNTIME_GOAL, MACHINE_KINDS, MACHINE_SCENARIOS } from '../lost-machine/scenarios.js'
 import { READERS, READS } from '../replica-reads/read-throughput.js'
 import { MAX_LAG_MS, REPLICATION_DELAYS_MS } from '../replica-reads/staleness.js'
 import { CROWD } from '../sentinels/connections.js'
@@ -24,6 +25,7 @@ const IMPACTS: readonly Metric[] = [
   { name: 'downtime', title: 'longest time without an acknowledged write that was kept', unit: 'ms' },
   { name: 'gap', title: 'longest time without an acknowledged write', unit: 'ms' },
   { name: 'recovery', title: 'time until there are three complete copies', unit: 'ms' },
+  { name: 'elections', title: 'failed elections', unit: 'count' },
   { name: 'rate', title: 'writes in the second before the fault', unit: 'count' },
   { name: 'first-ack', title: 'time from the promotion to the first write acknowledged by the new master', unit: 'ms' },
   { name: 'uncertain', title: 'uncertain writes', unit: 'count' },
@@ -40,6 +42,8 @@ const SCRIPT_GOALS: Readonly<Record<string, Goal>> = {
   'kill-supervisor-scripts-downtime': { median: DOWN_AFTER_MS + 600 },
   'leader-killed-scripts-lost': NONE,
   'leader-killed-scripts-downtime': { worst: 18_000 },
+  'machine-idle-downtime': DOWNTIME_GOAL,
+  'machine-busy-downtime': DOWNTIME_GOAL,
   'crash-2000mb-downtime': { median: 1_500 },
   'rolling-restart-2000mb-lost': NONE,
   'rolling-restart-2000mb-errors': NONE,
@@ -47,6 +51,7 @@ const SCRIPT_GOALS: Readonly<Record<string, Goal>> = {
 
 const FAULT_GOALS: Readonly<Record<string, Goal>> = {
   ...SCRIPT_GOALS,
+  ...Object.fromEntries(MACHINE_KINDS.map((kind) => [`${kind}-lost`, NONE])),
   'planned-lost': NONE,
   'planned-gap': { worst: 150 },
   'planned-min-replicas-lost': NONE,
@@ -75,6 +80,9 @@ const metricsOfFault = (fault: string, title: string): readonly Metric[] =>
 
 const METRICS: readonly Metric[] = [
   ...FAULT_KINDS.flatMap((kind) => metricsOfFault(kind, scenarioOf(kind).title)),
+  ...MACHINE_KINDS.flatMap((kind) =>
+    metricsOfFault(kind, `Machine lost (${MACHINE_SCENARIOS[kind].title.toLowerCase()})`),
+  ),
   ...SIZED_SCENARIOS.flatMap(({ name, fault, size }) => metricsOfFault(name, `${fault.title}, ${size.label}`)),
   {
     name: 'messages-delay',
@@ -187,6 +195,7 @@ const METRICS: readonly Metric[] = [
 
 /** The default options do not promise to meet these goals. */
 const GOAL_CLIENTS: Readonly<Record<string, string>> = {
+  ...Object.fromEntries(MACHINE_KINDS.map((kind) => [`${kind}-lost`, DURABLE])),
   'kill-lagging-lost': DURABLE,
   'kill-lagging-min-replicas-lost': DURABLE,
   'partition-long-span': FENCED,

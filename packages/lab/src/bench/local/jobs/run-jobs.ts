@@ -3,6 +3,7 @@ import { abortable, messageOf, RpcProcess } from '@switchmaster/e2e/internal'
 import type { Sample } from '../../benchmark.js'
 import { inWords } from '../../show-value.js'
 import { isFaultKind } from '../faults/scenarios.js'
+import { isMachineKind } from '../lost-machine/scenarios.js'
 import type { Job, JobResult } from './job.js'
 import type { JobApi } from './job-process.js'
 import { CLIENTS_COMPARED } from './metrics.js'
@@ -53,8 +54,9 @@ const attempt = async (
   )
 }
 
-const isInProgressLine = ({ kind, rounds }: Job, metric: string): boolean => {
+const isInProgressLine = ({ kind, rounds, clients }: Job, { metric, client }: Sample): boolean => {
   if (kind === 'full-size') return metric.endsWith('-recovery')
+  if (isMachineKind(kind)) return metric.endsWith('-downtime') && client === clients[0]
   return isFaultKind(kind) ? metric.endsWith('-lost') : !rounds
 }
 
@@ -69,7 +71,7 @@ export const measureAll = async (
     signal.throwIfAborted()
     const result = await attempt(job, say, signal)
     runs.push({ ...job, ...result, load: loadavg()[0] ?? 0 })
-    const shown = result.samples.filter(({ metric }) => isInProgressLine(job, metric))
+    const shown = result.samples.filter((sample) => isInProgressLine(job, sample))
     const found = inWords(shown, CLIENTS_COMPARED.metrics) || 'measured'
     say(`${index + 1}/${jobs.length}  ${job.kind}: ${found}${result.remark ? ` (${result.remark})` : ''}`)
   }

@@ -1,5 +1,7 @@
 import { isFaultKind, scenarioOf } from '../faults/scenarios.js'
-import { DURABLE, FENCED, OURS, PACKAGES, READS_FROM_REPLICAS, TUNED } from '../setup/clients.js'
+import { isMachineKind, MACHINE_SCENARIOS } from '../lost-machine/scenarios.js'
+import { rotate } from '../measuring/rotate.js'
+import { DURABLE, FENCED, OURS, PACKAGES, READS_FROM_REPLICAS, TUNED, WITH_TIMEOUTS } from '../setup/clients.js'
 import { type Selection, selectedRows } from '../speed/throughput-rows.js'
 import type { Job, Kind } from './job.js'
 
@@ -12,11 +14,6 @@ export interface Plan extends Selection {
   readonly rounds?: number
   /** How many failovers a cluster goes through where it is about many. */
   readonly failovers: number
-}
-
-const rotate = <T>(list: readonly T[], by: number): readonly T[] => {
-  const at = list.length === 0 ? 0 : by % list.length
-  return [...list.slice(at), ...list.slice(0, at)]
 }
 
 /** Kinds in which the clients take turns, with the number of rounds that each run adds. */
@@ -38,6 +35,11 @@ const participants = (kind: Kind, clients: readonly string[]): readonly string[]
   // Fencing loses less than the default only in a partition that outlasts the lease's timeout.
   if (kind === 'partition-long' && clients.includes(OURS)) return [...new Set([FENCED, ...clients])]
   if (isFaultKind(kind)) return clients
+  if (isMachineKind(kind)) {
+    // Without timeouts, ioredis waits for a silent sentinel until the machine returns.
+    const names = new Set(clients.map((name) => (name === TUNED ? WITH_TIMEOUTS : name)))
+    return [OURS, DURABLE, WITH_TIMEOUTS].filter((name) => names.has(name))
+  }
   switch (kind) {
     case 'memory':
     case 'held':
@@ -95,6 +97,7 @@ const throughputTurns = (only: Selection): number =>
 const secondsFor = (job: Job): number => {
   const { kind, clients, failovers = 0, rounds = 0 } = job
   if (isFaultKind(kind)) return scenarioOf(kind).seconds
+  if (isMachineKind(kind)) return MACHINE_SCENARIOS[kind].seconds
   switch (kind) {
     case 'memory':
     case 'messages':

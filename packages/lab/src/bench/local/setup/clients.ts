@@ -11,7 +11,7 @@ import {
   switchmasterIsolationFence,
 } from '@switchmaster/e2e'
 import { nodeRedisWith, sentinelOptions, settingsFrom, switchmasterWith, trafficOf } from '@switchmaster/e2e/internal'
-import { TUNED_IOREDIS, TUNED_NODE_REDIS } from './peer-options.js'
+import { IOREDIS_TIMEOUTS, TUNED_IOREDIS, TUNED_NODE_REDIS } from './peer-options.js'
 
 const require = createRequire(import.meta.url)
 
@@ -19,11 +19,11 @@ const require = createRequire(import.meta.url)
  * ioredis or its fork in its best configuration. Their `failoverDetector` closes the client for good if Sentinel announces
  * the new master while the client is asking for it, which frequent retries make likely, so this client connects again.
  */
-const tuned = (library: 'ioredis' | 'iovalkey'): ClientAdapter => ({
-  name: `${library}-tuned`,
+const tuned = (library: 'ioredis' | 'iovalkey', timeouts?: typeof IOREDIS_TIMEOUTS): ClientAdapter => ({
+  name: `${library}-${timeouts ? 'timeouts' : 'tuned'}`,
   open: ({ env, key }) => {
     const { Redis } = require(library) as typeof import('ioredis')
-    const redis = new Redis({ ...sentinelOptions(settingsFrom(env)), ...TUNED_IOREDIS })
+    const redis = new Redis({ ...sentinelOptions(settingsFrom(env)), ...TUNED_IOREDIS, ...timeouts })
     const reconnect = (): void => void redis.connect().catch(() => {})
     redis.on('end', reconnect)
     return trafficOf(redis, key, async () => redis.off('end', reconnect).disconnect())
@@ -32,6 +32,7 @@ const tuned = (library: 'ioredis' | 'iovalkey'): ClientAdapter => ({
 
 const durableTrue = switchmasterWith('switchmaster-durable-true', { durable: true })
 const ioredisTuned = tuned('ioredis')
+const ioredisTimeouts = tuned('ioredis', IOREDIS_TIMEOUTS)
 const iovalkeyTuned = tuned('iovalkey')
 const nodeRedisTuned = nodeRedisWith('node-redis-tuned', TUNED_NODE_REDIS)
 
@@ -59,6 +60,7 @@ export const CLIENTS: readonly ClientAdapter[] = [
 /** The clients that `--client` accepts. */
 export const KNOWN: readonly ClientAdapter[] = [
   ...CLIENTS,
+  ioredisTimeouts,
   ioredisFailoverDetector,
   iovalkey,
   iovalkeyFailoverDetector,
@@ -68,6 +70,9 @@ export const KNOWN: readonly ClientAdapter[] = [
 
 /** ioredis in its best configuration. */
 export const TUNED: string = ioredisTuned.name
+
+/** Tuned ioredis with the timeouts that it needs for a lost machine. */
+export const WITH_TIMEOUTS: string = ioredisTimeouts.name
 
 /** Tuned ioredis with `WAIT` after each write. */
 export const WITH_WAIT: string = ioredisWait.name

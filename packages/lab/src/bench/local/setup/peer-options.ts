@@ -12,6 +12,9 @@ export const TUNED_IOREDIS = {
   reconnectOnError: ({ message }: Error): 2 | false => /^(READONLY|NOREPLICAS)/.test(message) && 2,
 } as const
 
+/** With these, ioredis gives up a silent master, and skips a silent sentinel, before the promotion. */
+export const IOREDIS_TIMEOUTS = { socketTimeout: 2_000, sentinelCommandTimeout: 100 } as const
+
 /** By default, node-redis starts a timer for every command, which costs throughput. */
 export const FAST_NODE_REDIS = { commandOptions: { timeout: 0 } } as const
 
