@@ -31,7 +31,9 @@ export const hookCausesTies: Check = {
   trigger:
     'The hook is the `notification-script` of several masters on one sentinel, and there is no critical finding.',
   means: 'Starting the scripts delays its requests for votes, so elections often tie when these masters fail together.',
-  cure: "Stop one sentinel at a time, remove those lines, and start it with the hook's listener (docs/server-scripts.md):",
+  cure:
+    'Stop one sentinel at a time, and remove those lines. If you set SWITCHMASTER_NOTIFICATION_SCRIPT, name that script ' +
+    "in them instead. Then start the sentinel with the hook's listener (docs/server-scripts.md):",
   command: START_WITH_LISTENER,
   find: (observation) =>
     watching(observation).flatMap(({ host, port, says: { hookLines = 0 } }) =>
