@@ -9,7 +9,7 @@ MANDATE_MS=2000
 
 # retry_election SENTINEL: tries for as long as Sentinel's own election lasts by default. The caller defines current_epoch.
 retry_election() {
-  local ballots previous='' settles_at=0 verdict deadline
+  local ballots previous='' settles_at=0 epoch verdict deadline
   # Votes without a failover would only postpone the voters' own next election.
   case $(ask_sentinel "$1" SENTINEL FAILOVER '') in
     NOPERM*) log 'WARNING: not repeating the election, because the sentinel-user lacks +sentinel|failover' && return ;;
@@ -17,15 +17,19 @@ retry_election() {
   read_clock && deadline=$((REPLY + 10000))
   while is_before "$deadline" && read_view "$1"; do
     case $view_master/$view_flags in *failover_in_progress*) return ;; "$old_master"/*s_down*) ;; *) return ;; esac
-    ballots=$(read_ballots | LC_ALL=C sort)
+    # A rival that read the same ballots must ask at the same epoch, so that it is refused.
+    epoch=$(current_epoch)
+    ballots=$(read_ballots)
     [ "$ballots" = "$previous" ] || { read_clock && settles_at=$((REPLY + MANDATE_MS + 1000)) previous=$ballots; }
-    verdict=$(echo "$ballots" | judge_ballots "$(current_epoch)" "$([ "$view_read_at" -lt "$settles_at" ] || echo settled)")
+    verdict=$(echo "$ballots" | judge_ballots "$epoch" "$([ "$view_read_at" -lt "$settles_at" ] || echo settled)")
     case $verdict in
       stand\ *)
         if echo "$ballots" | collect_votes "${verdict#* }" && has_mandate; then
           log "won the repeated election at epoch ${verdict#* }, and requested the failover: $(ask_sentinel "$1" SENTINEL FAILOVER "$MASTER_NAME")"
           return
         fi
+        # If no vote was cast, the failover of another master has taken that epoch.
+        [ "$(read_ballots)" != "$ballots" ] || { sleep 0.1 && continue; }
         log "did not win the repeated election at epoch ${verdict#* }"
         sleep $((MANDATE_MS / 1000))
         ;;
@@ -46,8 +50,10 @@ has_mandate() {
 
 read_ballots() {
   local peer address
-  read_ballot "$view_id" "$view_sentinel" &
-  for peer in $view_peers; do address=${peer%,*} && { read_ballot "${peer##*,}" "${address%,*}:${address#*,}" & }; done
+  {
+    read_ballot "$view_id" "$view_sentinel" &
+    for peer in $view_peers; do address=${peer%,*} && { read_ballot "${peer##*,}" "${address%,*}:${address#*,}" & }; done
+  } | LC_ALL=C sort
 }
 
 # read_ballot ID ADDRESS: prints "ID ADDRESS LEADER EPOCH down|tilted|up|leads|moved QUORUM" with this sentinel's latest vote, if it replies.
@@ -69,7 +75,8 @@ judge_ballots() {
     NF {
       id = $1 ""; voters++; vote[id] = $3 ""; count[$5]++
       if ($4 + 0 > epoch + 0) epoch = $4
-      if (id == self) { own_state = $5; quorum = $6 + 0 }
+      if (vote[id] != self && $4 + 0 > rival_epoch) rival_epoch = $4 + 0
+      if (id == self) { own_epoch = $4 + 0; own_state = $5; quorum = $6 + 0 }
     }
     END {
       for (id in vote) if (vote[id] != "*" && !(vote[id] in vote)) absent = 1
@@ -77,7 +84,7 @@ judge_ballots() {
       else if (voters < majority + 0) print "wait fewer than a majority of the sentinels reply"
       else if (own_state != "down" || count["down"] + count["tilted"] < quorum) print "wait fewer than a quorum of the sentinels find the master down"
       else if (absent) print "wait a sentinel that does not reply may have won"
-      else if (vote[self] != self && settled == "") print "wait another sentinel may be about to win"
+      else if ((vote[self] != self || rival_epoch > own_epoch) && settled == "") print "wait another sentinel may be about to win"
       else print "stand", epoch + 1
     }'
 }

@@ -158,6 +158,11 @@ lead() {
     "$new_master"/* | "$old_master"/*failover_in_progress*) ;;
     *) log "not repointing: the failover to $new_master is no longer in progress"; return ;;
   esac
+  # A dead master loses no write by waiting a second for Sentinel, and the hooks of many would starve that sentinel.
+  case ${HOOK_BACKLOG:-0}/$view_flags in
+    [01]/*) ;;
+    *s_down*) log 'not repointing: several masters have failed at once, so Sentinel completes this failover'; return ;;
+  esac
   # Only a user's script needs the leader's own events, and only the leader knows the renamed commands.
   is_from_listener || [ "$view_script${SWITCHMASTER_NOTIFICATION_SCRIPT:-}" != notification-script ] || view_script=''
   ! conf_value rename-command || view_script=rename-command
@@ -167,19 +172,23 @@ lead() {
   while sleep 0.1 && read_view "$host_address" && [ "$view_master" = "$old_master" ]; do
     is_before "$deadline" || { log "not repointing: the sentinel has not announced $new_master"; return; }
   done
-  follow_up
+  # A leader that got the hello has dropped its failover, and would repoint the replicas only after failover-timeout.
+  until follow_up || ! is_before "$deadline"; do sleep 0.3; done
 }
 
-# follow_up: takes the steps that are left after the announcement.
+# follow_up: takes the steps that are left after the announcement. Fails if another try could take more of them.
 follow_up() {
-  if read_view "$host_address" && [ "$view_master" = "$new_master" ]; then
+  local result=1
+  if ! read_view "$host_address"; then
+    log 'not repointing: the sentinel does not reply'
+  elif [ "$view_master" = "$new_master" ]; then
     complete_move
-    [ $? = 1 ] || return
+    [ $? = 1 ] || return 0
   else
-    log "not repointing: the sentinel does not report $new_master"
+    log "not repointing: the sentinel does not report $new_master" && result=0
   fi
   # The next failover may have begun, which releases only the clients of its own old master.
-  drain_clients
+  drain_clients || return "$result"
 }
 
 # check_installation: reports at the sentinel's start what would otherwise show only in a failover.
@@ -207,6 +216,8 @@ handle() {
     +switch-master/6)
       MASTER_NAME=$2 old_master=$3:$4 new_master=$5:$6
       sleep "$FOLLOW_UP_SECONDS"
+      # The checks for many masters take turns, so that they do not delay the failovers.
+      [ "${HOOK_BACKLOG:-0}" = 0 ] || sleep "$HOOK_BACKLOG"
       set_up
       follow_up
       ;;

@@ -20,9 +20,20 @@ refuse() { log "ERROR: $1" >&2 && exit 2; }
 # run_hook EVENT TEXT: as Sentinel does, it repeats a run that a signal has ended.
 run_hook() {
   for _ in 1 2; do
-    SWITCHMASTER_SENTINEL_CONF=$CONF HOOK_CALLER=listener sh "$SCRIPTS/failover-hook.sh" "$@"
+    SWITCHMASTER_SENTINEL_CONF=$CONF HOOK_CALLER=listener HOOK_BACKLOG=${backlog:-0} sh "$SCRIPTS/failover-hook.sh" "$@"
     [ $? -gt 128 ] && sleep 30 || return
   done
+}
+
+# count_backlog EVENT TEXT: sets backlog to the number of other masters that have had this event since the last two quiet seconds.
+count_backlog() {
+  local name rest
+  name=${2#* @ } && name=${name%% *}
+  is_before "$recent_until" || recent=''
+  recent_until=$((REPLY + 2000))
+  case $recent in *"$1 $name$NEWLINE"*) ;; *) recent="$recent$1 $name$NEWLINE" ;; esac
+  rest=${recent%%"$1 $name$NEWLINE"*} backlog=0
+  while [ "$rest" != "${rest#*"$1 "}" ]; do rest=${rest#*"$1 "} backlog=$((backlog + 1)); done
 }
 
 subscribe() {
@@ -44,10 +55,10 @@ on_subscribed() {
 # dispatch: reads the subscription, and logs to descriptor 4. Once subscribed, it prints the command for a second connection, whose name
 # tells `doctor` that the listener runs. redis-cli cannot name a connection that subscribes.
 dispatch() {
-  local line event text is_subscribed='' reason=''
+  local line event text is_subscribed='' reason='' recent='' recent_until=0 backlog
   while read -r line; do
     case $line/$is_subscribed in
-      message/*) read -r event && read -r text && { (exec >&4 && run_hook "$event" "$text") & } ;;
+      message/*) read -r event && read -r text && count_backlog "$event" "$text" && { (exec >&4 && run_hook "$event" "$text") & } ;;
       subscribe/)
         is_subscribed=yes
         echo 'CLIENT SETNAME switchmaster-hook'

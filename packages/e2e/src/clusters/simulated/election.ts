@@ -63,12 +63,17 @@ const judgeBallots = (ballots: readonly Ballot[], view: ElectionView, isSettled:
     ballots.every(
       ({ state, leader }) => state !== 'leads' && (leader === '*' || ballots.some(({ id }) => id === leader)),
     ) &&
-    (own.leader === view.id || isSettled)
+    (isSettled || ballots.every((one) => one.leader === view.id || (one !== own && one.epoch <= own.epoch)))
   )
 }
 
-const collectVotes = async (candidate: Candidate, view: ElectionView, ballots: readonly Ballot[]): Promise<boolean> => {
-  const next = Math.max(candidate.currentEpoch(), ...ballots.map(({ epoch }) => epoch)) + 1
+const collectVotes = async (
+  candidate: Candidate,
+  view: ElectionView,
+  ballots: readonly Ballot[],
+  currentEpoch: number,
+): Promise<boolean> => {
+  const next = Math.max(currentEpoch, ...ballots.map(({ epoch }) => epoch)) + 1
   const queries = [voteQuery(candidate.oldMaster), voteQuery(candidate.oldMaster, next, view.id)]
   for (const { id, leader, epoch } of ballots) {
     const votes = await candidate.ask<Vote[]>(view.voters.get(id) as ClusterNode, ...queries)
@@ -90,11 +95,12 @@ export const retryElection = async (candidate: Candidate): Promise<void> => {
     const view = await candidate.readView()
     if (view?.master !== candidate.oldMaster || !view.flags.includes('s_down')) return
     if (view.flags.includes('failover_in_progress')) return
+    const currentEpoch = candidate.currentEpoch()
     const ballots = await readBallots(candidate, view)
     if (JSON.stringify(ballots) !== previous.ballots)
       previous = { ballots: JSON.stringify(ballots), at: performance.now() }
     if (!judgeBallots(ballots, view, view.readAt >= previous.at + MANDATE_MS + 1000)) continue
-    if ((await collectVotes(candidate, view, ballots)) && (await hasMandate(candidate, view))) {
+    if ((await collectVotes(candidate, view, ballots, currentEpoch)) && (await hasMandate(candidate, view))) {
       await candidate.ask(candidate.sentinel, `SENTINEL FAILOVER ${candidate.masterName}`)
       return
     }

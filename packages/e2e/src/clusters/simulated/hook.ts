@@ -106,13 +106,15 @@ class HookRun {
     if (!view || !(isInProgress || view.master === newMaster) || (await this.#completeMove(view, 'follows'))) return
     while ((await sleep(100).then(() => this.#readView()))?.master === oldMaster)
       if (performance.now() > view.readAt + 12_000) return
-    await this.followUp('follows')
+    while (!(await this.followUp('follows')) && performance.now() < view.readAt + 12_000) await sleep(300)
   }
 
-  async followUp(alsoSave?: NodeState): Promise<void> {
+  async followUp(alsoSave?: NodeState): Promise<boolean> {
     const view = await this.#readView()
-    if (view?.master !== this.#context.newMaster || !(await this.#completeMove(view, alsoSave)))
-      await this.#drainClients()
+    const isCurrent = view?.master === this.#context.newMaster
+    if (isCurrent && (await this.#completeMove(view, alsoSave))) return true
+    await this.#drainClients()
+    return (view !== undefined && !isCurrent) || (await this.#info(this.#context.oldMaster)).get('role') === 'slave'
   }
 
   async #completeMove(view: View, alsoSave = ''): Promise<boolean> {

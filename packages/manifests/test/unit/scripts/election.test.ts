@@ -8,7 +8,7 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
   test.each([
     ['a tie', 'A a A 4 down 2,B b B 4 down 2', '4', 'stand 5'],
     ["a tie, and another master's failover", 'A a A 4 down 2,B b B 4 down 2', '10', 'stand 11'],
-    ['a tie, and an outdated file', 'A a A 9 down 2,B b B 10 down 2', '0', 'stand 11'],
+    ['a tie, and an outdated file', 'A a A 9 down 2,B b B 10 down 2', '0 settled', 'stand 11'],
     ['the restart of a voter', 'A a A 4 down 2,B b * 4 down 2', '4', 'stand 5'],
     ["a voter's TILT mode", 'A a A 4 down 2,B b A 4 tilted 2', '4', 'stand 5'],
     ['a partition', 'A a A 4 down 1', '4', 'fewer than a majority'],
@@ -20,6 +20,7 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
     ['a promotion', 'A a A 4 down 1,B b * 0 moved 1', '4', 'another sentinel has won'],
     ['a vote for a silent sentinel', 'A a A 4 down 2,B b C 4 down 2', '4', 'does not reply may have won'],
     ['a new vote for another hook', 'A a B 5 down 2,B b B 5 down 2', '5', 'may be about to win'],
+    ["another hook's first vote", 'A a A 4 down 2,B b B 5 down 2', '4', 'may be about to win'],
     ['the death of that hook', 'A a B 5 down 2,B b B 5 down 2', '5 settled', 'stand 6'],
   ])('the verdict after %s', (_, ballots, args, verdict) => {
     const input = ballots.replaceAll(',', '\n')
