@@ -82,11 +82,12 @@ test.for(RELEASES.flatMap((release) => HELMS.map((helm) => ({ ...release, ...hel
     const expectRelease = async ({ hasHook }: { readonly hasHook: boolean }): Promise<void> => {
       for (const set of ['sentinel', 'redis'])
         await space.rolledOut('StatefulSet', `orders-${set}`, { timeoutMs: 400_000 })
-      const ask = '. /scripts/lib.sh && ask_sentinel "$SELF" SENTINEL MASTER "$MASTER_NAME"'
+      const ask =
+        '. /scripts/lib.sh && ask_sentinel "$SELF" SENTINEL MASTER "$MASTER_NAME" && ask_sentinel "$SELF" CLIENT LIST'
       for (const pod of [0, 1, 2].map((index) => `orders-sentinel-${index}`)) {
         const { stdout } = await space.exec(pod, ['env', 'ASK_TIMEOUT=10', 'sh', '-c', ask])
         expect(stdout).toContain('config-epoch')
-        expect(stdout.includes('/scripts/failover-hook.sh'), pod).toBe(hasHook)
+        expect(/\/scripts\/failover-hook\.sh| name=switchmaster-hook /.test(stdout), pod).toBe(hasHook)
         expect(await space.kubectl('logs', pod)).not.toContain('-script-error')
       }
       for (const server of serversOf(cluster)) expect(await snapshot(server)).toEqual(stored)
