@@ -2387,6 +2387,7 @@ hashedConfigMaps:
   - redis-role-labels
   - redis-backup
   - redis-backup-s3
+minMillicores: 500
 ownLabels:
   - app.kubernetes.io/name
   - app.kubernetes.io/component
@@ -2402,10 +2403,12 @@ reserved:
       - redis
       - exporter
       - exporter-password
+      - switchmaster-hosts
     initContainers:
       - redis
       - exporter
       - exporter-password
+      - switchmaster-hosts
     extraVolumes:
       - data
       - run
@@ -2414,6 +2417,7 @@ reserved:
       - auth
       - exporter
       - tls
+      - switchmaster-hosts
     extraVolumeMounts:
       - /data
       - /run/switchmaster
@@ -2422,21 +2426,27 @@ reserved:
       - /config
       - /auth
       - /tls
+      - /etc/hosts
     extraEnvVars:
       - POD_NAME
       - POD_NAMESPACE
       - ANNOUNCE
       - MEMORY_LIMIT_BYTES
+      - SWITCHMASTER_NODE_NAME
+      - SWITCHMASTER_CPU_MILLICORES
       - TLS
+      - SWITCHMASTER_HOSTS_FILE
   sentinel:
     sidecars:
       - sentinel
       - exporter
       - exporter-password
+      - switchmaster-hosts
     initContainers:
       - sentinel
       - exporter
       - exporter-password
+      - switchmaster-hosts
     extraVolumes:
       - data
       - run
@@ -2445,6 +2455,7 @@ reserved:
       - auth
       - exporter
       - tls
+      - switchmaster-hosts
     extraVolumeMounts:
       - /data
       - /run/switchmaster
@@ -2453,12 +2464,16 @@ reserved:
       - /config
       - /auth
       - /tls
+      - /etc/hosts
     extraEnvVars:
       - POD_NAME
       - POD_NAMESPACE
       - ANNOUNCE
       - MEMORY_LIMIT_BYTES
+      - SWITCHMASTER_NODE_NAME
+      - SWITCHMASTER_CPU_MILLICORES
       - TLS
+      - SWITCHMASTER_HOSTS_FILE
 spreading:
   replica:
     preferredDuringSchedulingIgnoredDuringExecution:

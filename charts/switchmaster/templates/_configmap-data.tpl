@@ -44,6 +44,7 @@ core.sh: {{ .Files.Get "files/base/scripts/core.sh" | toJson }}
 {{- define "switchmaster.data.redis-scripts" }}
 bootstrap.sh: {{ .Files.Get "files/base/scripts/bootstrap.sh" | toJson }}
 credentials.sh: {{ .Files.Get "files/base/scripts/credentials.sh" | toJson }}
+etc-hosts.sh: {{ .Files.Get "files/base/scripts/etc-hosts.sh" | toJson }}
 exporter-password.sh: {{ .Files.Get "files/base/scripts/exporter-password.sh" | toJson }}
 failover-hook.sh: {{ .Files.Get "files/base/scripts/failover-hook.sh" | toJson }}
 hook-listener.sh: {{ .Files.Get "files/base/scripts/hook-listener.sh" | toJson }}
@@ -53,6 +54,7 @@ monitor-redis.sh: {{ .Files.Get "files/base/scripts/monitor-redis.sh" | toJson }
 monitor-sentinel.sh: {{ .Files.Get "files/base/scripts/monitor-sentinel.sh" | toJson }}
 own-settings.sh: {{ .Files.Get "files/base/scripts/own-settings.sh" | toJson }}
 own-settings.txt: {{ .Files.Get "files/base/scripts/own-settings.txt" | toJson }}
+placement.sh: {{ .Files.Get "files/base/scripts/placement.sh" | toJson }}
 prestop.sh: {{ .Files.Get "files/base/scripts/prestop.sh" | toJson }}
 probe.sh: {{ .Files.Get "files/base/scripts/probe.sh" | toJson }}
 progress.sh: {{ .Files.Get "files/base/scripts/progress.sh" | toJson }}

@@ -31,12 +31,31 @@ spec:
         {{- toYaml . | nindent 8 }}
         {{- end }}
       {{- if .Values.metrics.enabled }}
+      {{- if .Values.tls.enabled }}
       {{- with merge (dict) .Values.sentinel.podAnnotations .Values.commonAnnotations (dict "prometheus.io/scrape" "true" "prometheus.io/port" "9121" "kubectl.kubernetes.io/default-container" "sentinel") }}
+      annotations: {{- toYaml . | nindent 8 }}
+      {{- end }}
+      {{- end }}
+      {{- if or .Values.useHostnames .Values.tls.enabled }}
+      {{- if not .Values.tls.enabled }}
+      {{- with merge (dict) .Values.sentinel.podAnnotations .Values.commonAnnotations (dict "kubectl.kubernetes.io/default-container" "sentinel" "prometheus.io/scrape" "true" "prometheus.io/port" "9121") }}
+      annotations: {{- toYaml . | nindent 8 }}
+      {{- end }}
+      {{- end }}
+      {{- else }}
+      {{- with merge (dict) .Values.sentinel.podAnnotations .Values.commonAnnotations (dict "prometheus.io/scrape" "true" "prometheus.io/port" "9121" "kubectl.kubernetes.io/default-container" "sentinel") }}
+      annotations: {{- toYaml . | nindent 8 }}
+      {{- end }}
+      {{- end }}
+      {{- else }}
+      {{- if or .Values.useHostnames .Values.tls.enabled }}
+      {{- with merge (dict) .Values.sentinel.podAnnotations .Values.commonAnnotations (dict "kubectl.kubernetes.io/default-container" "sentinel") }}
       annotations: {{- toYaml . | nindent 8 }}
       {{- end }}
       {{- else }}
       {{- with merge (dict) .Values.sentinel.podAnnotations .Values.commonAnnotations }}
       annotations: {{- toYaml . | nindent 8 }}
+      {{- end }}
       {{- end }}
       {{- end }}
     spec:
@@ -111,6 +130,7 @@ spec:
             {{- end }}
             {{- if or .Values.useHostnames .Values.tls.enabled }}
             - { name: ANNOUNCE, value: hostnames }
+            - { name: SWITCHMASTER_HOSTS_FILE, value: /etc/hosts }
             {{- end }}
             - { name: POD_NAME, valueFrom: { fieldRef: { apiVersion: v1, fieldPath: metadata.name } } }
             - name: POD_NAMESPACE
@@ -121,6 +141,10 @@ spec:
             - name: MEMORY_LIMIT_BYTES
               valueFrom:
                 resourceFieldRef: { containerName: sentinel, resource: limits.memory, divisor: "0" }
+            - name: SWITCHMASTER_NODE_NAME
+              valueFrom: { fieldRef: { apiVersion: v1, fieldPath: spec.nodeName } }
+            - name: SWITCHMASTER_CPU_MILLICORES
+              valueFrom: { resourceFieldRef: { containerName: sentinel, resource: limits.cpu, divisor: 1m } }
             {{- with .Values.sentinel.extraEnvVars }}
             {{- toYaml . | nindent 12 }}
             {{- end }}
@@ -157,6 +181,9 @@ spec:
           volumeMounts:
             {{- if .Values.tls.enabled }}
             - { name: tls, mountPath: /tls, readOnly: true }
+            {{- end }}
+            {{- if or .Values.useHostnames .Values.tls.enabled }}
+            - { name: switchmaster-hosts, mountPath: /etc/hosts, subPath: hosts }
             {{- end }}
             - { name: data, mountPath: /data }
             - { name: run, mountPath: /run/switchmaster }
@@ -202,9 +229,16 @@ spec:
             {{- include "switchmaster.tlsSecret" . | nindent 12 }}
             optional: true
             defaultMode: 288
+        - { name: switchmaster-hosts, emptyDir: { sizeLimit: 1Mi } }
+        {{- end }}
+        {{- if and (or .Values.useHostnames .Values.tls.enabled) (not .Values.tls.enabled) (not .Values.metrics.enabled) }}
+        - { name: switchmaster-hosts, emptyDir: { sizeLimit: 1Mi } }
         {{- end }}
         {{- if .Values.metrics.enabled }}
         - { name: exporter, emptyDir: { medium: Memory, sizeLimit: 1Mi } }
+        {{- end }}
+        {{- if and (or .Values.useHostnames .Values.tls.enabled) (not .Values.tls.enabled) .Values.metrics.enabled }}
+        - { name: switchmaster-hosts, emptyDir: { sizeLimit: 1Mi } }
         {{- end }}
         - { name: run, emptyDir: { medium: Memory, sizeLimit: 64Mi } }
         - name: scripts
@@ -252,6 +286,58 @@ spec:
       {{- with include "switchmaster.serviceAccountName" . }}
       serviceAccountName: {{ quote . }}
       {{- end }}
+      {{- if or .Values.useHostnames .Values.tls.enabled }}
+      initContainers:
+        {{- if and (not .Values.tls.enabled) .Values.metrics.enabled }}
+        - name: exporter-password
+          image: {{ include "switchmaster.image" (list . .Values.image) | quote }}
+          imagePullPolicy: {{ .Values.image.pullPolicy }}
+          env: [ { name: RUN_DIR, value: /run/exporter } ]
+          resources: { requests: { cpu: 10m, memory: 32Mi }, limits: { memory: 64Mi } }
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: { drop: [ ALL ] }
+          volumeMounts:
+            - { name: exporter, mountPath: /run/exporter }
+            - { name: scripts, mountPath: /scripts, readOnly: true }
+            - { name: auth, mountPath: /auth, readOnly: true }
+          command: [ sh, /scripts/exporter-password.sh, sentinel-password, "127.0.0.1:26379" ]
+        {{- end }}
+        - name: switchmaster-hosts
+          image: {{ include "switchmaster.image" (list . .Values.image) | quote }}
+          imagePullPolicy: {{ .Values.image.pullPolicy }}
+          command: [ sh, "-c", umask 002 && cat /etc/hosts >/copy/hosts ]
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: { drop: [ ALL ] }
+          volumeMounts: [ { name: switchmaster-hosts, mountPath: /copy } ]
+          {{- if not (deepEqual .Values.sentinel.resources (get .Switchmaster.rules.values "sentinel.resources").default) }}
+          resources: {{- toYaml .Values.sentinel.resources | nindent 12 }}
+          {{- else }}
+          resources: { requests: { cpu: 50m, memory: 64Mi }, limits: { cpu: 50m, memory: 64Mi } }
+          {{- end }}
+        {{- if and .Values.tls.enabled .Values.metrics.enabled }}
+        - name: exporter-password
+          image: {{ include "switchmaster.image" (list . .Values.image) | quote }}
+          imagePullPolicy: {{ .Values.image.pullPolicy }}
+          env: [ { name: RUN_DIR, value: /run/exporter } ]
+          resources: { requests: { cpu: 10m, memory: 32Mi }, limits: { memory: 64Mi } }
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: { drop: [ ALL ] }
+          volumeMounts:
+            - { name: exporter, mountPath: /run/exporter }
+            - { name: scripts, mountPath: /scripts, readOnly: true }
+            - { name: auth, mountPath: /auth, readOnly: true }
+          command: [ sh, /scripts/exporter-password.sh, sentinel-password, "127.0.0.1:26379" ]
+        {{- end }}
+        {{- with .Values.sentinel.initContainers }}
+        {{- toYaml . | nindent 8 }}
+        {{- end }}
+      {{- else }}
       {{- if .Values.metrics.enabled }}
       initContainers:
         - name: exporter-password
@@ -274,6 +360,7 @@ spec:
       {{- else }}
       {{- with .Values.sentinel.initContainers }}
       initContainers: {{- toYaml . | nindent 8 }}
+      {{- end }}
       {{- end }}
       {{- end }}
       {{- if .Values.sentinel.topologySpreadConstraints }}

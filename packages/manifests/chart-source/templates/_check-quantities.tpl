@@ -23,6 +23,12 @@
     {{- else }}
       {{- include "switchmaster.refuseUnlessLive" (list $ $problem (include "switchmaster.hasLiveAmount" (list $ $bytes))) }}
     {{- end }}
+  {{- else if regexMatch `^(replica|sentinel)\.resources\.limits\.cpu$` $path }}
+    {{- $millicores := mulf (include "switchmaster.amount" $amount) 1000 }}
+    {{- $least := float64 $.Switchmaster.rules.minMillicores }}
+    {{- if and (gt $millicores 0.0) (lt $millicores $least) }}
+      {{- include "switchmaster.warn" (list $ (printf "%s is %v, which can delay a failover and lose writes. Remove it, or raise it to %vm or more." $path $amount $least)) }}
+    {{- end }}
   {{- end }}
 {{- end }}
 {{- end }}

@@ -44,6 +44,7 @@ configMapGenerator:
     files:
       - scripts/bootstrap.sh
       - scripts/credentials.sh
+      - scripts/etc-hosts.sh
       - scripts/exporter-password.sh
       - scripts/failover-hook.sh
       - scripts/hook-listener.sh
@@ -53,6 +54,7 @@ configMapGenerator:
       - scripts/monitor-sentinel.sh
       - scripts/own-settings.sh
       - scripts/own-settings.txt
+      - scripts/placement.sh
       - scripts/prestop.sh
       - scripts/probe.sh
       - scripts/progress.sh

@@ -58,6 +58,9 @@ spec:
             - name: MEMORY_LIMIT_BYTES
               # 0 is what Kubernetes stores for no divisor. Without it and apiVersion above, two field managers would conflict.
               valueFrom: { resourceFieldRef: { containerName: redis, resource: limits.memory, divisor: "0" } }
+            - { name: SWITCHMASTER_NODE_NAME, valueFrom: { fieldRef: { apiVersion: v1, fieldPath: spec.nodeName } } }
+            - name: SWITCHMASTER_CPU_MILLICORES
+              valueFrom: { resourceFieldRef: { containerName: redis, resource: limits.cpu, divisor: 1m } }
           ports: [{ name: redis, containerPort: 6379 }, { name: board, containerPort: 6380 }]
           lifecycle:
             preStop: { exec: { command: [sh, /scripts/prestop.sh] } }

@@ -58,6 +58,9 @@ spec:
             - name: MEMORY_LIMIT_BYTES
               # 0 is what Kubernetes stores for no divisor. Without it and apiVersion above, two field managers would conflict.
               valueFrom: { resourceFieldRef: { containerName: sentinel, resource: limits.memory, divisor: "0" } }
+            - { name: SWITCHMASTER_NODE_NAME, valueFrom: { fieldRef: { apiVersion: v1, fieldPath: spec.nodeName } } }
+            - name: SWITCHMASTER_CPU_MILLICORES
+              valueFrom: { resourceFieldRef: { containerName: sentinel, resource: limits.cpu, divisor: 1m } }
           ports: [{ name: sentinel, containerPort: 26379 }]
           lifecycle:
             preStop: { exec: { command: [sh, /scripts/sentinel-prestop.sh] } }

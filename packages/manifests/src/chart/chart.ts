@@ -19,9 +19,10 @@ const README = `# Switchmaster
 Redis with Sentinel, whose master hands over before its pod stops.
 
 \`\`\`sh
-helm install orders ./charts/switchmaster --set auth.existingSecret=redis-auth --wait
+helm install orders ./charts/switchmaster --set auth.existingSecret=redis-auth --set podAntiAffinityPreset=hard --wait
 \`\`\`
 
+With fewer than three nodes, leave out \`podAntiAffinityPreset\`.
 The Secret needs the keys \`password\` and \`sentinel-password\`. See [values.yaml](values.yaml) and the
 [table of bitnami's values](BITNAMI.md).
 

@@ -29,12 +29,21 @@ const dictOf = (entries: Json | undefined): string[] =>
       ]
     : []
 
+/** Gives an init container the server's resources if the values change those, so that the same LimitRange admits both. */
+const shareResources = (container: JsonObject | undefined, value: string): void => {
+  if (container === undefined) return
+  const isChanged = `not (deepEqual ${value} (get .Switchmaster.rules.values "${value.replace('.Values.', '')}").default)`
+  keepUnless(container, 'resources', isChanged)
+  container[keyIf(isChanged, 'resources')] = block(`toYaml ${value}`)
+}
+
 const openServerPod = (spec: JsonObject, container: string, values: string): void => {
   const server = objectAt(spec, `containers/${container}`)
   extend(server, 'env', `${values}.extraEnvVars`)
   extend(server, 'volumeMounts', `${values}.extraVolumeMounts`)
   if (server) server.envFrom = optionalYaml(`include "switchmaster.envFrom" ${values}`)
   extend(objectAt(spec, 'containers/exporter'), 'env', '.Values.metrics.extraEnvVars')
+  shareResources(objectAt(spec, 'initContainers/switchmaster-hosts'), `${values}.resources`)
   extend(spec, 'containers', `${values}.sidecars`)
   extend(spec, 'initContainers', `${values}.initContainers`)
   extend(spec, 'volumes', `${values}.extraVolumes`)

@@ -82,6 +82,7 @@ export const rulesFile = (
     escapedSetting: ESCAPED,
     directives: DIRECTIVES,
     hashedConfigMaps,
+    minMillicores: Number(source.get('base/scripts/placement.sh')?.match(/^MIN_MILLICORES=(\d+)$/m)?.[1]),
     ownLabels: [...OWN_LABELS, INSTANCE],
     reserved: byGroup(reservedIn),
     spreading: byGroup(spreadingOf),

@@ -32,7 +32,11 @@ describe('status and the Helm test', () => {
   let sentinel: ScriptedPod
   beforeAll(async () => {
     cluster = await ScriptedCluster.prepare(PATIENT, PASSWORD)
-    for (const pod of cluster.pods) pod.start()
+    for (const pod of cluster.pods)
+      pod.start({
+        SWITCHMASTER_NODE_NAME: 'laptop',
+        SWITCHMASTER_CPU_MILLICORES: pod.name.endsWith('-1') ? '100' : '2000',
+      })
     master = await cluster.healthy()
     replicas = cluster.nodes.filter((node) => node !== master) as typeof replicas
     sentinel = cluster.sentinels[0] as ScriptedPod
@@ -78,6 +82,21 @@ describe('status and the Helm test', () => {
       expect(await master.info('rdb_changes_since_last_save')).toBe(changes)
       await master.ask('DEL', PROBE_KEY)
     }
+  })
+
+  test('status knows the node and the CPU limit of every pod', async () => {
+    expect((await status()).output.match(/(?<=^WARNING: )[^:,]*/gm)).toEqual([
+      'the CPU limit of redis-1 sentinel-1 is 100m',
+      'redis-0 redis-1 redis-2 share the node laptop',
+      'sentinel-0 sentinel-1 sentinel-2 share the node laptop',
+    ])
+    const warned = cluster.pods.filter((pod) => pod.output().includes('WARNING: the CPU limit'))
+    expect(warned.map(({ name }) => name)).toEqual(['redis-1', 'sentinel-1'])
+  })
+
+  test('status fails if a replica cannot be promoted', async () => {
+    await configure(replicas[0], 'replica-priority', 0)
+    expect(problemsIn(await status())).toEqual([`${replicas[0].name} cannot be promoted: its replica-priority is 0`])
   })
 
   test('fail if the master is out of memory', async () => {
@@ -190,4 +209,25 @@ describe('status and the Helm test', () => {
     await master.kill()
     await bothFail('Could not connect')
   })
+})
+
+test('status fails for pods that share one of several nodes, and for a sentinel that has lost its peers', async () => {
+  await using cluster = await ScriptedCluster.prepare(PATIENT, PASSWORD)
+  for (const [index, pod] of cluster.pods.entries()) pod.start({ SWITCHMASTER_NODE_NAME: 'abbabc'.charAt(index) })
+  const master = await cluster.healthy()
+  const status = () => master.run('switchmaster.sh', 'status')
+  const stacked = 'redis-1 redis-2 share the node b: its loss would leave no master with a replica'
+  expect(await status()).toEqual({ code: 1, output: expect.stringContaining(`PROBLEM: ${stacked}`) })
+
+  const sentinel = cluster.sentinels[2] as ScriptedPod
+  await sentinel.ask('SENTINEL', 'SET', 'mymaster', 'auth-pass', 'outdated')
+  // Its peers would introduce themselves again.
+  await sentinel.ask('ACL', 'SETUSER', 'default', '-publish')
+  await sentinel.ask('SENTINEL', 'RESET', 'mymaster')
+  expect(problemsIn(await status())).toEqual([
+    stacked,
+    'redis-1 cannot be promoted by sentinel-2, which does not know or reach it',
+    'redis-2 cannot be promoted by sentinel-2, which does not know or reach it',
+    'sentinel-2 reaches only 1 of the 3 running sentinels',
+  ])
 })

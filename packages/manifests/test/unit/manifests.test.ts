@@ -64,7 +64,7 @@ describe('the manifests as the loader reads them', { timeout: 60_000 }, () => {
     for (const name of knownOverlays(files)) {
       const text = JSON.stringify(renderFiles({ overlays: [name] }, files))
       const references = text.match(/"(fieldRef|resourceFieldRef)":\{.*?\}/g)
-      expect(references?.filter((one) => !/"apiVersion":"v1"|"divisor":"0"/.test(one))).toEqual([])
+      expect(references?.filter((one) => !/"apiVersion":"v1"|"divisor":"(0|1m)"/.test(one))).toEqual([])
     }
   })
 

@@ -4,6 +4,8 @@
 
 . "$SCRIPTS/core-startup.sh"
 . "$SCRIPTS/credentials.sh"
+. "$SCRIPTS/etc-hosts.sh"
+. "$SCRIPTS/placement.sh"
 
 # The process of the board, and whether it holds this pod's state.
 board_pid='' board_written=''
@@ -36,6 +38,7 @@ check_environment() {
     clusterip | hostnames) ;;
     *) exit_with_error "ANNOUNCE is '$ANNOUNCE'. Set it to clusterip or hostnames." ;;
   esac
+  check_cpu_limit
   check_addresses
   copy_secrets
   check_external

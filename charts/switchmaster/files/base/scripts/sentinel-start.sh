@@ -24,7 +24,7 @@ run_sentinel() {
   rm -f "$RUN_DIR/waiting" "$RUN_DIR/past.conf"
   sh "$SCRIPTS/monitor-sentinel.sh" $$ &
   export FAILOVER_HOOK SWITCHMASTER_SENTINEL_CONF="$CONF"
-  exec sh "$SCRIPTS/hook-listener.sh" "$SERVER" "$CONF" --sentinel
+  exec sh "$SCRIPTS/hook-listener.sh" "$SERVER" "$(placed_path "$CONF")" --sentinel
 }
 
 # survey_pods: asks all other pods, and sets trial_facts (credentials.sh).
@@ -64,6 +64,7 @@ adopt_majority_master() {
 
 trap 'log "terminated before the server started"; exit 0' TERM INT
 check_environment
+start_hosts_file
 check_join
 check_failover_hook
 begun=$(date +%s)

@@ -38,6 +38,7 @@ spec:
       relabelings:
         # The alerts distinguish clusters by this label.
         - { targetLabel: cluster, replacement: {{ quote $name }} }
+        - { sourceLabels: [__meta_kubernetes_pod_node_name], targetLabel: node }
         {{- with $monitor.relabelings }}
         {{- toYaml . | nindent 8 }}
         {{- end }}

@@ -54,7 +54,7 @@ run_as() {
   redis_conf "$1" "$priority" >"$server_conf"
   rm -f "$RUN_DIR/waiting"
   ! has_data_files || : >"$STATE_DIR/loading"
-  run_server "$server_conf"
+  run_server "$(placed_path "$server_conf")"
 }
 
 # run_server CONF-FILE: runs the server and its monitor, requests a failover if a master crashes, and exits with the server's code.
@@ -75,6 +75,7 @@ run_server() {
 
 trap 'stop_board; stop_offline_server; log "terminated before the server started"; exit 0' TERM INT
 check_environment
+start_hosts_file
 rm -f "$RUN_DIR/state"
 choose_settings
 check_own_settings

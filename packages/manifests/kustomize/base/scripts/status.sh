@@ -2,19 +2,24 @@
 # Decides whether the cluster is healthy. The kubectl plugin runs this in every pod and reports the lines that start with PROBLEM.
 # Needs core-discovery.sh and write-probe.sh.
 
+. "$SCRIPTS/placement.sh"
 . "$SCRIPTS/progress.sh"
+
+# The plugin passes the number that the API server has, because a pod sees a changed switch up to a minute later.
+EXPECTED_REDIS_PODS=${EXPECTED_REDIS_PODS:-$REPLICAS}
 
 # The address that the sentinels report as master, and the name of its pod.
 status_address='' status_master=''
 
-# print_status: prints what every pod says, the master, and every problem. Fails if there is a problem.
+# print_status: prints what every pod says, the master, and every warning and problem. Fails if there is a problem.
 print_status() {
-  local reports progress problems
+  local reports details progress problems findings
   reports=$(pod_reports)
   # A busy node can need more than a second, above all for a TLS handshake.
   case $reports in *' silent'*) reports=$(ASK_TIMEOUT=3 pod_reports) ;; esac
   echo "$reports"
-  progress=$(echo "$reports" | pod_progress | sort)
+  details=$(echo "$reports" | ASK_TIMEOUT=3 pod_details | sort)
+  progress=$(echo "$details" | grep '^progress: ')
   [ -z "$progress" ] || echo "$progress"
   status_address=$(named_master)
   status_master=$(name_of "$status_address")
@@ -23,32 +28,76 @@ print_status() {
     service_problems "$reports"
     master_problems
     echo "$reports" | pod_problems
+    printf '%s\n' "$reports" "$details" | failover_problems
     file_problems "$progress"
     [ -n "$(pick_sentinel)" ] || echo 'no sentinel can run a failover (no quorum, or TILT mode)'
   )
-  [ -n "$problems" ] || return 0
-  printf '%s\n' "$problems" | sed 's/^/PROBLEM: /'
-  return 1
+  findings=$(
+    [ "$EXPECTED_REDIS_PODS" != 1 ] || echo 'WARNING: the cluster is configured without a replica, so it cannot fail over'
+    echo "$details" | grep '^WARNING: '
+    echo "$details" | cpu_warnings
+    echo "$details" | stacked_pods "$EXPECTED_REDIS_PODS"
+    [ -z "$problems" ] || printf '%s\n' "$problems" | sed 's/^/PROBLEM: /'
+  )
+  [ -z "$findings" ] || printf '%s\n' "$findings"
+  case $findings in *'PROBLEM: '*) return 1 ;; esac
 }
 
 # pod_reports: prints the fact of every pod. Services that have no pod yet are there to be scaled up to, and are left out.
 pod_reports() {
-  # The plugin passes the number that the API server has, because a pod sees a changed switch up to a minute later.
-  gather 'all_sentinels all_nodes' | awk -v pods="${EXPECTED_REDIS_PODS:-$REPLICAS}" '
+  gather 'all_sentinels all_nodes' | awk -v pods="$EXPECTED_REDIS_PODS" '
     $1 != "replica" && $1 != "rank" && !($1 == "redis" && ($4 == "silent" || $4 == "absent") && substr($2, 7) + 0 >= pods)'
 }
 
-# pod_progress: reads the facts, and prints a line for each server that is working on its data.
-pod_progress() {
-  local name state _
-  while read -r _ name _ state _; do
-    [ "$state" = serves ] || continue
-    ask_redis "$name" INFO </dev/null | awk -v name="$name" "$READ_INFO$PROGRESS"'
-      END {
-        if (progress() != "") print "progress:", name, "is", progress()
-        else if (info["aof_rewrite_scheduled"] == 1) print "progress:", name, "is waiting to rewrite its AOF"
-      }' &
+# pod_details: reads the facts, and prints these lines about the servers that reply:
+#   progress: NAME is TEXT        It is working on its data.
+#   placed NAME NODE MILLICORES
+#   priority NAME PRIORITY        It is a replica.
+#   voters NAME COUNT             This sentinel reaches so many sentinels, including itself.
+#   watches NAME ADDRESS          This sentinel knows that replica, and does not consider it down.
+#   WARNING: TEXT
+pod_details() {
+  local name fact _
+  while read -r _ name fact; do
+    case $fact in
+      *' serves '*) ask_redis "$name" INFO </dev/null | details_of "$name" & ;;
+      'names '*)
+        printf '%s\n' 'INFO server' "SENTINEL REPLICAS $MASTER_NAME" "SENTINEL CKQUORUM $MASTER_NAME" |
+          ask_sentinel "$name" | details_of "$name" &
+        ;;
+    esac
   done
+}
+
+details_of() {
+  awk -v name="$1" "$READ_INFO$PROGRESS$PLACEMENT"'
+    $3 == "usable" { print "voters", name, $2 }
+    before == "flags" && !/s_down/ { print "watches", name, value["ip"] ":" value["port"] }
+    { value[before] = $0; before = $0 }
+    END {
+      if (progress() != "") print "progress:", name, "is", progress()
+      else if (info["aof_rewrite_scheduled"] == 1) print "progress:", name, "is waiting to rewrite its AOF"
+      if (info["run_id"] == "") print "WARNING:", name, "replied too slowly for all checks: run status again"
+      if (placement() != "") print "placed", name, placement()
+      if (info["slave_priority"] != "") print "priority", name, info["slave_priority"]
+    }'
+}
+
+# failover_problems: reads the facts and the details, and prints which pods look healthy but would be of no use in a failover.
+failover_problems() {
+  awk -v named="$status_address" '
+    $1 == "redis" && $4 == "serves" && $8 == "up" && $9 == named { replicas[$2] = $3 }
+    $1 == "sentinel" && $3 == "names" && $4 == named { sentinels[$2]; running++ }
+    $1 == "priority" && $3 == 0 && ($2 in replicas) { print $2, "cannot be promoted: its replica-priority is 0" }
+    $1 == "voters" && ($2 in sentinels) { voters[$2] = $3 + 0 }
+    $1 == "watches" { watches[$2, $3] }
+    END {
+      for (name in voters) {
+        if (voters[name] < running) print name, "reaches only", voters[name], "of the", running, "running sentinels"
+        for (replica in replicas)
+          if (!((name, replicas[replica]) in watches)) print replica, "cannot be promoted by", name ", which does not know or reach it"
+      }
+    }' | sort
 }
 
 # file_problems PROGRESS: only a pod itself can tell the rewrite after a resync from a routine one. Its readiness may be a second old.
@@ -98,7 +147,7 @@ pod_problems() {
 }
 
 # --- Recreated Services ---
-# A container knows only the ClusterIPs that the Services had when it started.
+# A container knows only the ClusterIPs that the Services had when it started, unless it uses names and can follow DNS (etc-hosts.sh).
 
 # service_problems FACTS: prints the cause and the cure if this pod uses an outdated address for one of the pods in the facts.
 service_problems() {

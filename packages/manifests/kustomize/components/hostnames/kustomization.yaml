@@ -1,8 +1,10 @@
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
-# Pods announce the names of their Services instead of the addresses: what the certificates of TLS can hold. Resolving
-# them stops the event loop of a sentinel while the resolver does not answer; see docs/networking.md.
+# Pods announce the names of their Services instead of the addresses: what the certificates of TLS can hold. They resolve
+# them from /etc/hosts, because a sentinel stalls while DNS does not answer; see docs/networking.md.
 patches:
+  - target: { kind: StatefulSet, name: redis|sentinel }
+    path: hosts-file.yaml
   - target: { kind: StatefulSet, name: redis }
     path: redis.yaml
   - target: { kind: StatefulSet, name: sentinel }

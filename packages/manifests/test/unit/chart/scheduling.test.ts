@@ -110,3 +110,23 @@ describe.skipIf(helmMissing)("a user's scheduling rules", { timeout: 60_000 }, (
     ])
   })
 })
+
+describe.skipIf(helmMissing)("a user's resources", { timeout: 60_000 }, () => {
+  const limited = (cpu: string | number) => ({ resources: { limits: { cpu } } })
+
+  it.for(HELMS)('get a warning for a small CPU limit, with %s', async (helm) => {
+    expect((await scheduled({ replica: limited(0.25), sentinel: limited('100m') }, helm)).warnings).toEqual([
+      expect.stringMatching(/^replica.resources.limits.cpu is 0.25, .* 500m or more/),
+      expect.stringMatching(/^sentinel.resources.limits.cpu is 100m, /),
+    ])
+    expect((await scheduled({ replica: limited(1), sentinel: limited('500m') }, helm)).warnings).toEqual([])
+  })
+
+  it('also apply to the container that copies /etc/hosts, as does the image', async () => {
+    const { redis } = await scheduled({ useHostnames: true, image: { tag: '8.2' }, replica: limited(1) })
+    for (const field of ['resources', 'image'])
+      expect(valueAt(redis, ['initContainers', 'switchmaster-hosts', field])).toEqual(
+        valueAt(redis, ['containers', 'redis', field]),
+      )
+  })
+})

@@ -14,7 +14,8 @@ test('the scripts are clean for shellcheck, as POSIX sh', { timeout: 300_000 }, 
 
 test('the scripts use no command that one of the images lacks', () => {
   for (const file of scriptFiles()) {
-    const code = readFileSync(file, 'utf8').replace(/#.*$/gm, '')
+    // A program that find_program looks for is optional.
+    const code = readFileSync(file, 'utf8').replace(/#.*$|find_program \w+/gm, '')
     expect(code, file).not.toMatch(/\b(bash|curl|wget|kubectl|hostname|pidof|nc|python|perl|getent|jq|seq)\s/)
   }
 })
