@@ -11,54 +11,68 @@ LOG_NAME='hook listener'
 . "$SCRIPTS/core.sh"
 . "$SCRIPTS/host.sh"
 
-# A sentinel can begin no other failover until its election has timed out, by default after 10 s. The hook then repeats the election.
-# With several masters, a successful one can take Sentinel two rounds of questions, a second apart.
-ELECTION_TIMEOUT_MS=2000
-
 refuse() { log "ERROR: $1" >&2 && exit 2; }
 
 # run_hook EVENT TEXT: as Sentinel does, it repeats a run that a signal has ended.
 run_hook() {
+  [ "$delay" = 0 ] || sleep "$delay"
+  [ "$1" != +monitor ] || shorten_elections
   for _ in 1 2; do
-    SWITCHMASTER_SENTINEL_CONF=$CONF HOOK_CALLER=listener HOOK_BACKLOG=${backlog:-0} sh "$SCRIPTS/failover-hook.sh" "$@"
+    SWITCHMASTER_SENTINEL_CONF=$CONF HOOK_CALLER=listener sh "$SCRIPTS/failover-hook.sh" "$@"
     [ $? -gt 128 ] && sleep 30 || return
   done
 }
 
-# count_backlog EVENT TEXT: sets backlog to the number of other masters that have had this event since the last two quiet seconds.
-count_backlog() {
-  local name rest
-  name=${2#* @ } && name=${name%% *}
-  is_before "$recent_until" || recent=''
-  recent_until=$((REPLY + 2000))
-  case $recent in *"$1 $name$NEWLINE"*) ;; *) recent="$recent$1 $name$NEWLINE" ;; esac
-  rest=${recent%%"$1 $name$NEWLINE"*} backlog=0
-  while [ "$rest" != "${rest#*"$1 "}" ]; do rest=${rest#*"$1 "} backlog=$((backlog + 1)); done
+# schedule EVENT TEXT: sets delay to the seconds before the hook may run, or fails if it is not to run. The hooks of many failed masters
+# would starve the sentinel. Sentinel alone takes only a second longer, and the hooks then check its results in turn.
+schedule() {
+  local name="${2#* @ }"
+  [ "$1" = +switch-master ] || [ "$name" != "$2" ] || name=${2#master }
+  name=${name%% *} delay=0
+  is_before "$quiet_at" || failed=' ' failed_count=0 turn=1
+  quiet_at=$((REPLY + 5000))
+  case $1/$failed in
+    *" $name "*) ;;
+    +odown/*) failed="$failed$name " failed_count=$((failed_count + 1)) ;;
+    *) return 0 ;;
+  esac
+  case $1/$((failed_count > 2)) in
+    +odown/* | +elected-leader/1 | +selected-slave/1) return 1 ;;
+    +switch-master/1) delay=$((turn += 1)) ;;
+  esac
 }
 
 subscribe() {
   ASK_TIMEOUT=none ASK_ERRORS=yes ask_sentinel "$host_address" \
-    SUBSCRIBE +elected-leader +selected-slave +switch-master -failover-abort-not-elected +monitor
+    SUBSCRIBE +elected-leader +selected-slave +switch-master -failover-abort-not-elected +monitor +odown
+}
+
+list_masters() { awk 'tolower($1 " " $2) == "sentinel monitor" { gsub(/["\r]/, ""); print "master", $3, $4, $5 }' "$CONF"; }
+
+# shorten_elections: the hook can repeat an election only once it has timed out, by default after 10 s. Masters share their epochs, so
+# each new election makes those of the other masters ask again a second later.
+shorten_elections() {
+  local reply timeout_ms=2000
+  case $(list_masters) in *"$NEWLINE"*) timeout_ms=4000 ;; esac
+  reply=$(ASK_TIMEOUT=10 ask_sentinel "$host_address" SENTINEL DEBUG ELECTION-TIMEOUT "$timeout_ms")
+  # Redis 6.2 has no SENTINEL DEBUG.
+  case $reply in OK | *nknown*subcommand*) ;; *) log_once "WARNING: a tied election will cost 11 s, because SENTINEL DEBUG failed: ${reply:-no reply}" ;; esac
 }
 
 # on_subscribed: the masters in the file had their +monitor event before any subscription.
 on_subscribed() {
-  local master reply
-  reply=$(ASK_TIMEOUT=10 ask_sentinel "$host_address" SENTINEL DEBUG ELECTION-TIMEOUT "$ELECTION_TIMEOUT_MS")
-  # Redis 6.2 has no SENTINEL DEBUG.
-  case $reply in OK | *nknown*subcommand*) ;; *) log "WARNING: a tied election will cost 10 s, because SENTINEL DEBUG failed: ${reply:-no reply}" ;; esac
+  local master
   log 'listening'
-  awk 'tolower($1 " " $2) == "sentinel monitor" { gsub(/["\r]/, ""); print $3, $4, $5 }' "$CONF" |
-    while read -r master; do run_hook +monitor "master $master" </dev/null; done
+  list_masters | while read -r master; do run_hook +monitor "$master" </dev/null; done
 }
 
 # dispatch: reads the subscription, and logs to descriptor 4. Once subscribed, it prints the command for a second connection, whose name
 # tells `doctor` that the listener runs. redis-cli cannot name a connection that subscribes.
 dispatch() {
-  local line event text is_subscribed='' reason='' recent='' recent_until=0 backlog
+  local line event text is_subscribed='' reason='' quiet_at=0 delay=0 failed failed_count turn
   while read -r line; do
     case $line/$is_subscribed in
-      message/*) read -r event && read -r text && count_backlog "$event" "$text" && { (exec >&4 && run_hook "$event" "$text") & } ;;
+      message/*) read -r event && read -r text && schedule "$event" "$text" && { (exec >&4 && run_hook "$event" "$text") & } ;;
       subscribe/)
         is_subscribed=yes
         echo 'CLIENT SETNAME switchmaster-hook'

@@ -15,7 +15,8 @@ retry_election() {
     NOPERM*) log 'WARNING: not repeating the election, because the sentinel-user lacks +sentinel|failover' && return ;;
   esac
   read_clock && deadline=$((REPLY + 10000))
-  while is_before "$deadline" && read_view "$1"; do
+  while is_before "$deadline"; do
+    ASK_TIMEOUT=3 read_view "$1" || { sleep 1 && continue; }
     case $view_master/$view_flags in *failover_in_progress*) return ;; "$old_master"/*s_down*) ;; *) return ;; esac
     # A rival that read the same ballots must ask at the same epoch, so that it is refused.
     epoch=$(current_epoch)

@@ -74,7 +74,15 @@ export const HOOK_TLS_COMMANDS: Readonly<Record<Servers, Commands>> = {
 
 /** What the hook's listener sends to its own sentinel. */
 const LISTENER_COMMANDS: Commands = [
-  ['SUBSCRIBE', '+elected-leader', '+selected-slave', '+switch-master', '-failover-abort-not-elected', '+monitor'],
+  [
+    'SUBSCRIBE',
+    '+elected-leader',
+    '+selected-slave',
+    '+switch-master',
+    '-failover-abort-not-elected',
+    '+monitor',
+    '+odown',
+  ],
   ['CLIENT', 'SETNAME', ''],
   ['SENTINEL', 'DEBUG'],
 ]

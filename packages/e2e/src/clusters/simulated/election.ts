@@ -93,7 +93,8 @@ export const retryElection = async (candidate: Candidate): Promise<void> => {
   let previous = { ballots: '', at: 0 }
   for (const deadline = performance.now() + 10_000; performance.now() < deadline; await sleep(1000)) {
     const view = await candidate.readView()
-    if (view?.master !== candidate.oldMaster || !view.flags.includes('s_down')) return
+    if (!view) continue
+    if (view.master !== candidate.oldMaster || !view.flags.includes('s_down')) return
     if (view.flags.includes('failover_in_progress')) return
     const currentEpoch = candidate.currentEpoch()
     const ballots = await readBallots(candidate, view)

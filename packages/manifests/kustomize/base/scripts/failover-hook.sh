@@ -158,11 +158,6 @@ lead() {
     "$new_master"/* | "$old_master"/*failover_in_progress*) ;;
     *) log "not repointing: the failover to $new_master is no longer in progress"; return ;;
   esac
-  # A dead master loses no write by waiting a second for Sentinel, and the hooks of many would starve that sentinel.
-  case ${HOOK_BACKLOG:-0}/$view_flags in
-    [01]/*) ;;
-    *s_down*) log 'not repointing: several masters have failed at once, so Sentinel completes this failover'; return ;;
-  esac
   # Only a user's script needs the leader's own events, and only the leader knows the renamed commands.
   is_from_listener || [ "$view_script${SWITCHMASTER_NOTIFICATION_SCRIPT:-}" != notification-script ] || view_script=''
   ! conf_value rename-command || view_script=rename-command
@@ -216,8 +211,6 @@ handle() {
     +switch-master/6)
       MASTER_NAME=$2 old_master=$3:$4 new_master=$5:$6
       sleep "$FOLLOW_UP_SECONDS"
-      # The checks for many masters take turns, so that they do not delay the failovers.
-      [ "${HOOK_BACKLOG:-0}" = 0 ] || sleep "$HOOK_BACKLOG"
       set_up
       follow_up
       ;;

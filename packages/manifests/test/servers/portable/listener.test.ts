@@ -29,20 +29,19 @@ test('the listener follows a new password and a new master name, and ends with i
   await expect.poll(() => sentinel.scriptPids(), SOON).toEqual([])
 })
 
-test('the listener tells each hook how many other masters have just moved', async () => {
-  await using cluster = await start({ replicas: 0, sentinels: 1 })
+test('of many failed masters, the hook leads no failover, and checks each result', async () => {
+  await using cluster = await start({ replicas: 1, sentinels: 1 })
   const sentinel = cluster.sentinels[0] as ServerProcess
   const hook = join(cluster.folder, 'scripts/failover-hook.sh')
-  await writeFile(hook, 'set -- $1 $2; [ $1 != +switch-master ] || echo "$2 $HOOK_BACKLOG" >>"$0.log"\n')
+  await writeFile(hook, '[ $1 = +monitor ] || echo "$1" >>"$0.log"\n')
   const { host, port } = cluster.master
-  for (const name of ['a', 'b', 'c']) await sentinel.ask('SENTINEL', 'MONITOR', name, host, port, 1)
-  const move = (name: string, index: number) => {
-    const hello = [host, port, 'f'.repeat(40), index + 1, name, host, index < 3 ? sentinel.port : port, index + 1]
-    return sentinel.ask('PUBLISH', '__sentinel__:hello', hello.join())
+  await cluster.killWithScripts(cluster.master)
+  for (const name of ['a', 'b']) await sentinel.ask('SENTINEL', 'MONITOR', name, host, port, 1)
+  for (const name of ['a', 'b', 'mymaster']) {
+    await sentinel.ask('SENTINEL', 'SET', name, 'down-after-milliseconds', 1000)
+    await expect.poll(() => sentinel.log(), SOON).toContain(`+elected-leader master ${name} `)
   }
-  await Promise.all(['a', 'b', 'c', 'a'].map(move))
-  const runs = async () => (await readFile(`${hook}.log`, 'utf8')).trim().split('\n').sort()
-  await expect.poll(runs, SOON).toEqual(['a 0', 'a 0', 'b 1', 'c 2'])
+  await expect.poll(() => readFile(`${hook}.log`, 'utf8'), SOON).toMatch(/^(\+elected-leader\n){2}\+switch-master\n/)
 })
 
 test('a listener that the sentinel refuses says why', async () => {
