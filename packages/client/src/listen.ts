@@ -1,6 +1,6 @@
 import { subscribe, unsubscribe } from 'node:diagnostics_channel'
 import type { CacheMessage, CommandMessage, ReconnectedMessage } from './delivery/tally.js'
-import type { WritesResumedMessage, WritesWaitingMessage } from './delivery/write-outage.js'
+import type { OutageMessage, WritesBlockedMessage, WritesWaitingMessage } from './delivery/write-outage.js'
 import type { WritesLostEvent } from './loss/report.js'
 import type { MessageGapEvent } from './pubsub/gap.js'
 import type { TopologyEvents } from './topology/events.js'
@@ -12,7 +12,9 @@ export type Messages = { readonly [Name in keyof TopologyEvents]: Parameters<Top
   readonly 'command-uncertain': CommandMessage
   readonly 'command-refused': CommandMessage
   readonly 'writes-waiting': WritesWaitingMessage
-  readonly 'writes-resumed': WritesResumedMessage
+  readonly 'writes-blocked': WritesBlockedMessage
+  readonly 'writes-resumed': OutageMessage
+  readonly 'writes-abandoned': OutageMessage
   readonly 'writes-lost': WritesLostEvent
   readonly 'message-gap': MessageGapEvent
   readonly cache: CacheMessage

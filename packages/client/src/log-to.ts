@@ -1,6 +1,7 @@
 import { type Address, formatAddress } from './base/address.js'
-import { systemClock } from './base/clock.js'
+import { systemClock, timeOfDay } from './base/clock.js'
 import { configError } from './base/errors.js'
+import type { OutageMessage } from './delivery/write-outage.js'
 import { listen } from './listen.js'
 import type { WritesLostEvent } from './loss/report.js'
 import { show } from './options/show.js'
@@ -29,6 +30,37 @@ const describeLoss = ({ atLeast, atMost, unreplicated, from, to, reason }: Write
 interface Period {
   readonly since: number
   readonly until: number
+}
+
+const formatTime = (ms: number): string => new Date(ms).toJSON()
+
+const describePeriod = ({ since, until }: Period): string => `between ${formatTime(since)} and ${formatTime(until)}`
+
+const describeOutage = ({ outageMs, since, message }: OutageMessage): string =>
+  `${outageMs} ms (from ${formatTime(since)}, ${message})`
+
+/** A loss can be reported before or after writes resume. Whichever line comes last tells of both. */
+class Incidents {
+  readonly #outages = new Map<string, OutageMessage>()
+  readonly #losses = new Map<string, Period & { readonly reportedAt: number }>()
+
+  ended(outage: OutageMessage): string {
+    this.#outages.set(outage.masterName, outage)
+    const loss = this.#losses.get(outage.masterName)
+    if (loss === undefined || loss.reportedAt < outage.since) return describeOutage(outage)
+    return `${describeOutage(outage)}; check the writes acknowledged ${describePeriod(loss)}`
+  }
+
+  lost(loss: WritesLostEvent): string {
+    const [outage, previous] = [this.#outages.get(loss.masterName), this.#losses.get(loss.masterName)]
+    // Each client reports its own part of a loss.
+    const other = previous && loss.until <= previous.reportedAt ? previous : loss
+    const period = { since: Math.min(loss.since, other.since), until: Math.max(loss.until, other.until) }
+    this.#losses.set(loss.masterName, { ...period, reportedAt: timeOfDay() })
+    const line = `${describeLoss(loss)}; they were acknowledged ${describePeriod(loss)}`
+    const isRelated = outage && loss.until <= outage.since + outage.outageMs
+    return isRelated ? `${line}; the outage lasted ${describeOutage(outage)}` : line
+  }
 }
 
 const SAME_OUTAGE_MS = 500
@@ -61,6 +93,7 @@ export const logTo = (logger: Logger): (() => void) => {
     (event: Event) =>
       logger.warn(`${event.masterName}: ${text(event)}`)
   const lastOutages = new Map<string, Period>()
+  const incidents = new Incidents()
 
   return listen({
     discovered: info(({ master }) => `the master is ${nameOf(master)}`),
@@ -91,7 +124,8 @@ export const logTo = (logger: Logger): (() => void) => {
     },
     'writes-waiting': ({ masterName, message, isOnlySlow }) =>
       logger[isOnlySlow ? 'info' : 'warn'](`${masterName}: writes are ${message}`),
-    'writes-resumed': info(({ outageMs }) => `writes resumed after ${outageMs} ms`),
+    'writes-resumed': info((outage) => `writes resumed after ${incidents.ended(outage)}`),
+    'writes-abandoned': info((outage) => `the application stopped writing after ${incidents.ended(outage)}`),
     'quorum-lost': warn(({ reachable, known }) => `majority lost: ${reachable} of ${known} sentinels reachable`),
     'quorum-restored': info(
       ({ reachable, known }) => `majority restored: ${reachable} of ${known} sentinels reachable`,
@@ -104,7 +138,7 @@ export const logTo = (logger: Logger): (() => void) => {
       ({ sentinel, reason }) => `temporarily ignoring sentinel ${nameOf(sentinel)} (${reason})`,
     ),
     'sentinel-tilt': warn(({ sentinel }) => `the master does not reply, and ${describeTilt([sentinel])}`),
-    'writes-lost': warn(describeLoss),
+    'writes-lost': warn((loss) => incidents.lost(loss)),
     'message-gap': warn(
       ({ since, until, reason }) => `a subscriber may have missed messages in the last ${until - since} ms (${reason})`,
     ),

@@ -45,6 +45,8 @@ export interface Clock {
   now(): number
   /** Calls `task` once after `ms` milliseconds. The returned function cancels it, and may be called at any time. */
   after(ms: number, task: () => void): () => void
+  /** The same without keeping the process alive. */
+  afterUnref?(ms: number, task: () => void): () => void
 }
 
 /** A timer that keeps the process alive only between `ref()` and `unref()`. It starts as after `ref()`. */
@@ -110,6 +112,10 @@ export const systemClock: Clock & TimerClock = {
   timer: startTimer,
   after: (ms, task) => {
     const timer = startTimer(ms, task)
+    return () => clearTimeout(timer)
+  },
+  afterUnref: (ms, task) => {
+    const timer = startTimer(ms, task).unref()
     return () => clearTimeout(timer)
   },
 }

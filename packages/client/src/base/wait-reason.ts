@@ -7,6 +7,7 @@ export type WaitReason =
   | 'failover'
   | 'lease'
   | 'replicas'
+  | 'refusal'
   | 'blocking-command'
   | 'earlier-commands'
   | 'reply'
@@ -32,13 +33,15 @@ export type Hold = 'failover' | 'majority' | 'lease' | 'reconnect' | 'transactio
 /** What a client knows about a command without a result. A client without sentinels knows only a part of it. */
 export interface WaitFacts {
   readonly isConnected: boolean
+  /** Whether the client makes no further attempt to connect. */
+  readonly hasEnded?: boolean
   /** The node that is to reply. */
   readonly node?: Address | undefined
   readonly cluster?: ClusterFacts | undefined
   /** Why the last attempt to connect has failed. */
   readonly connectError?: string | undefined
   readonly hold?: Hold | undefined
-  /** The error with which the master refuses writes for lack of replicas. */
+  /** The error with which the master refuses writes. */
   readonly refusal?: string | undefined
   /** Defined if too few replicas have confirmed a durable write. */
   readonly shortage?:
@@ -97,6 +100,8 @@ export const explainWait = (facts: WaitFacts): Wait => {
   const server = node ? formatAddress(node) : 'the server'
   const outlook = failoverOutlook(cluster)
   const sentinels = cluster && describeSentinels(cluster)
+  if (facts.hasEnded)
+    return wait('connection', 'a call of connect()', 'the client has stopped reconnecting', connectError)
   if (hold === 'read-node') return wait('connection', 'a node that may serve this read')
   if (cluster && !cluster.master) return wait('sentinels', 'the sentinels to name the master', connectError)
   if (hold === 'failover') return wait('failover', 'a failover to finish', ...outlook)
@@ -107,6 +112,8 @@ export const explainWait = (facts: WaitFacts): Wait => {
   if (facts.isSilent) return forReply
   if (hold === 'lease')
     return wait('lease', 'the write lease', 'neither the replicas nor the sentinels have renewed it', sentinels)
+  if (facts.refusal && !facts.refusal.includes('NOREPLICAS'))
+    return wait('refusal', `${server} to accept writes`, `it replies ${facts.refusal}`, ...outlook)
   if (facts.refusal || facts.shortage) return forReplicas(facts)
   if (hold === 'transaction') return wait('earlier-commands', 'the end of an interrupted transaction')
   if (hold === 'backlog')

@@ -16,6 +16,8 @@ export interface CommandTable {
   kindOf(name: string, argument?: unknown): CommandKind
   /** Whether the server accepts this number of arguments; `undefined` if the table does not have the command. */
   fitsArity(call: Call): boolean | undefined
+  /** Whether a server at `maxmemory` refuses the command; `undefined` if the table does not have it. */
+  needsMemory(call: Call): boolean | undefined
 }
 
 /** Whether a command can change data or the server. EXEC counts, whatever its transaction contains. */
@@ -43,6 +45,7 @@ interface Row {
   readonly kind: CommandKind
   /** The number of words including the name; negative for a minimum. */
   readonly arity: number
+  readonly needsMemory: boolean
 }
 
 const entriesOf = (reply: unknown): Array<readonly [name: string, row: Row]> => {
@@ -52,7 +55,10 @@ const entriesOf = (reply: unknown): Array<readonly [name: string, row: Row]> => 
     const flags = Array.isArray(entry[FLAGS]) ? entry[FLAGS].map(String) : []
     const name = entry[0].toLowerCase()
     return [
-      [name, { kind: kindFrom(name, flags), arity: Number(entry[ARITY]) }] as const,
+      [
+        name,
+        { kind: kindFrom(name, flags), arity: Number(entry[ARITY]), needsMemory: flags.includes('denyoom') },
+      ] as const,
       ...entriesOf(entry[SUBCOMMANDS]),
     ]
   })
@@ -73,6 +79,7 @@ export const readCommandTable = (reply: unknown): CommandTable => {
       const arity = rowOf(name, args[0])?.arity
       return arity === undefined ? undefined : arity < 0 ? args.length + 1 >= -arity : args.length + 1 === arity
     },
+    needsMemory: ({ name, args }) => rowOf(name, args[0])?.needsMemory,
   }
 }
 
@@ -80,6 +87,7 @@ export const readCommandTable = (reply: unknown): CommandTable => {
 export const UNKNOWN_TABLE: CommandTable = {
   kindOf: (name) => (specOf({ name }).isHarmless ? 'other' : 'write'),
   fitsArity: () => undefined,
+  needsMemory: () => undefined,
 }
 
 /**

@@ -7,6 +7,7 @@ import { specOf } from '../commands/spec.js'
 import { connectionClosed } from '../ioredis/adapter.js'
 import { detach, type Item, type Sendable } from '../ioredis/command.js'
 import { unsentCommands } from '../ioredis/queues.js'
+import { onSettled } from '../ioredis/results.js'
 import type { Deliver, Input, Send, Stage, Status, TimeoutReport } from '../ioredis/stage.js'
 import { type Transaction, transactionOf, watchOf } from '../session/transactions.js'
 import { Changeover, type Departure, MOST_PROMPT_COMMANDS } from './changeover.js'
@@ -27,6 +28,7 @@ import {
 } from './history.js'
 import type { DeliveryOptions, Tracking } from './options.js'
 import { Outage } from './outage.js'
+import { describeRefusal } from './retry/refusal.js'
 import { Retries } from './retry/retries.js'
 import { isBlockingRead, type Refused } from './retry/tail.js'
 import { Tally } from './tally.js'
@@ -120,9 +122,15 @@ export class Delivery implements Stage {
     if (this.#isOrdinary(command)) return this.#write(command, stream, next)
     this.waits.start()
     const transaction = transactionOf(command)
-    if (!transaction?.isBroken || stream !== undefined) return this.gate.pass(command, stream)
-    this.#writer.rejectMember(command, transaction)
-    return command.promise
+    if (transaction?.isBroken && stream === undefined) {
+      this.#writer.rejectMember(command, transaction)
+      return command.promise
+    }
+    const wasSettled = command.isSettled
+    const result = this.gate.pass(command, stream)
+    // ioredis rejects a command at once if it may not queue it, or has stopped reconnecting.
+    if (command.isSettled && !wasSettled) this.waits.failed(command)
+    return result
   }
 
   /**
@@ -153,6 +161,7 @@ export class Delivery implements Stage {
 
   status(status: Status): void {
     if (status === 'closing') this.#lost()
+    else if (status === 'close') this.waits.disconnected()
     else if (status === 'ready') this.#ready()
     else if (status === 'restored') this.gate.restored()
     else if (status === 'end') {
@@ -190,6 +199,7 @@ export class Delivery implements Stage {
     const command = unsentOf(reply) ?? ifSingle(this.#options.policy.findUnsent(reply))
     if (command === undefined || command.isSettled || command.isShared || mayHaveRun(command)) return false
     command.reject(error)
+    this.waits.failed(command)
     this.#unsent.sweepSoon()
     return true
   }
@@ -201,6 +211,7 @@ export class Delivery implements Stage {
   /** Rejects a command, and emits `rejected` in case the application does not await it. */
   readonly reject = (command: Sendable, error: Error): void => {
     rejectQuietly(command, error)
+    this.waits.failed(command, describeRefusal(error))
     if (command.isOwn || !(error instanceof SwitchmasterError)) return
     if (error.code === 'UNCERTAIN_WRITE') this.tally.count('uncertain', command)
     const { name } = command
@@ -254,8 +265,10 @@ export class Delivery implements Stage {
       if (!command.isSettled) this.reject(command, error)
     } else if (!this.#retries.errorReply(item, error)) {
       record(command, { hasFailedOnServer: true })
+      this.waits.errorReply(command, error)
       next(item, error)
-    }
+    } else if (historyOf(command).refusals === undefined)
+      onSettled(command, (last) => last && this.waits.errorReply(command, last))
   }
 
   #examine(item: Item, value: unknown, next: Deliver): void {
@@ -347,7 +360,10 @@ export class Delivery implements Stage {
   #rejectAll(items: readonly Item[], error: Error): void {
     if (items.length === 0) return
     const [unknown, notExecuted] = [withOutcome(error, true), withOutcome(error, false)]
-    for (const { command } of items) command.reject(mayHaveRun(command) ? unknown : notExecuted)
+    for (const { command } of items) {
+      if (!command.isSettled) this.waits.failed(command)
+      command.reject(mayHaveRun(command) ? unknown : notExecuted)
+    }
   }
 
   #ready(): void {

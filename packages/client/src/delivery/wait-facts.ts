@@ -71,6 +71,7 @@ export const gatherWaitFacts = (sources: WaitSources, command?: Sendable, counte
   const isReplyDue = redis.queues.has('in-flight') && connection.blockedBy === undefined
   return {
     ...connection,
+    hasEnded: redis.status === 'end',
     node: isForMaster ? watch.master : connector.target,
     cluster: clusterFacts(watch),
     connectError: (watch.master ? connector.lastError : (connector.delay ?? connector.lastError))?.message,

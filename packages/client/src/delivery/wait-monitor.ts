@@ -8,9 +8,10 @@ import type { ReplicaCount } from '../options/once.js'
 import type { Count } from '../replication/count.js'
 import { transactionOf } from '../session/transactions.js'
 import { historyOf } from './history.js'
+import { describeRefusal } from './retry/refusal.js'
 import type { WaitingStats } from './tally.js'
 import { gatherWaitFacts, type WaitSources } from './wait-facts.js'
-import { LINGER_MS, WriteOutage } from './write-outage.js'
+import { type WaitPeriod, WriteOutage } from './write-outage.js'
 
 const SAMPLE_MS = 250
 
@@ -20,24 +21,37 @@ const REPORT_AFTER_MS = 1000
 /** A process that has stalled runs its timers before it reads its replies, so one sample proves nothing. */
 const REPORT_AFTER_SAMPLES = 2
 
+/** A write that has waited this long is blocked, even if nothing is known to have failed. */
+const BLOCKED_AFTER_MS = 5000
+
+/** A client counts as waiting for at least this long after it was last seen to, which bridges the gaps between failing writes. */
+const LINGER_MS = 1000
+
 /** A wait that follows a longer time without any belongs to another outage. */
 const FORGET_MS = 60_000
 
 /** A sample looks at no more than this many commands of a queue. */
 const MAX_SCANNED = 1024
 
-/** The time from a write that has waited to the next one that succeeds. */
-interface Stall {
-  readonly since: number
-  readonly seenAt: number
+/** The time from a write that has waited or failed to the next one that succeeds. */
+interface Stall extends WaitPeriod {
+  readonly hasFailed: boolean
   readonly samples: number
   readonly wait: Wait
   /** The replicas that a call of `durable()` lacks. Only their confirmation ends the stall. */
   readonly awaits: ReplicaCount | undefined
 }
 
+interface Evidence {
+  /** It is reported at once. */
+  readonly isUrgent?: boolean
+  /** A caller has got an error. */
+  readonly hasFailed?: boolean
+  readonly awaits?: ReplicaCount
+}
+
 /**
- * Notices when the writes of one client wait, and when they succeed again. It samples the oldest write while the client has
+ * Notices when the writes of one client wait or fail, and when they succeed again. It samples the oldest write while the client has
  * commands, so that no command needs a timestamp or a timer.
  */
 export class WaitMonitor {
@@ -49,6 +63,9 @@ export class WaitMonitor {
   #oldest: { readonly command: WeakRef<Sendable>; readonly since: number } | undefined
   #stall: Stall | undefined
   #hasConnected = false
+  /** Whether the last connection was closed without the application asking for that. */
+  #wasCutOff = false
+  #lastFailure: { readonly message: string; readonly at: number } | undefined
   #statsOfTick: WaitingStats | null | undefined
 
   constructor(sources: WaitSources, clock: Clock) {
@@ -59,7 +76,7 @@ export class WaitMonitor {
 
   get stats(): WaitingStats | null {
     const [stall, now] = [this.#stall, this.#clock.now()]
-    if (stall && now - stall.seenAt < LINGER_MS) return { ...stall.wait, durationMs: Math.round(now - stall.since) }
+    if (stall && now < stall.expiresAt) return { ...stall.wait, durationMs: Math.round(now - stall.since) }
     const write = this.#oldestWrite()
     return write && historyOf(write).isUnsent ? { ...this.explain(write), durationMs: 0 } : null
   }
@@ -82,8 +99,9 @@ export class WaitMonitor {
 
   /** The client has a command. Sampling stops by itself once it has none. */
   start(): void {
-    if (this.#stopSampling === undefined && this.#sources.redis.status !== 'end')
-      this.#stopSampling = this.#clock.after(SAMPLE_MS, this.#sample)
+    if (this.#stopSampling !== undefined) return
+    if (this.#sources.redis.status !== 'end') this.#stopSampling = this.#clock.after(SAMPLE_MS, this.#sample)
+    else if (this.#stall) this.#stopSampling = this.#clock.afterUnref?.(SAMPLE_MS, this.#sample)
   }
 
   connected(): void {
@@ -91,31 +109,61 @@ export class WaitMonitor {
     this.start()
   }
 
+  disconnected(): void {
+    this.#wasCutOff = !this.#sources.redis.isEnding
+  }
+
   ended(): void {
     this.#stopSampling?.()
     this.#stopSampling = this.#oldest = undefined
-    this.#forget()
+    if (this.#hasGivenUp) this.start()
+    else this.#forget()
   }
 
   timedOut(command: Sendable, wait: Wait): void {
     if (!this.#isWrite(command) || blocks(command)) return
     const ms = this.#sources.redis.options.commandTimeout ?? 0
     // A tight limit on a slow reply is no outage yet.
-    this.#waiting(wait, this.#clock.now() - ms, { isUrgent: wait.reason !== 'reply' || ms >= REPORT_AFTER_MS })
+    const isUrgent = wait.reason !== 'reply' || ms >= REPORT_AFTER_MS
+    this.#waiting(wait, this.#clock.now() - ms, { isUrgent, hasFailed: true })
+  }
+
+  /** The server has replied with an error, and the caller gets it. */
+  errorReply(command: Sendable, error: Error): void {
+    const refusal = describeRefusal(error)
+    if (refusal) this.failed(command, refusal)
+    // The server looks at a key only after it has accepted the write.
+    else if (error.message.startsWith('WRONGTYPE')) this.replied(command, error)
+  }
+
+  /** A command is rejected, by this client or with the server's `refusal`. */
+  failed(command: Sendable, refusal?: string): void {
+    const [stall, last, now] = [this.#stall, this.#lastFailure, this.#clock.now()]
+    // Thousands of commands can fail at once.
+    if (stall?.hasFailed && last && now - last.at < SAMPLE_MS) return
+    if (!this.#isWrite(command) || blocks(command)) return
+    const facts = gatherWaitFacts(this.#sources)
+    const wait = explainWait({ ...facts, refusal: refusal ?? facts.refusal, isConfirming: false })
+    // Nothing is in the way of the next write, so the failure concerns only this one.
+    if (wait.reason === 'blocking-command' || (wait.reason === 'reply' && !facts.isSilent)) return
+    // A master at its memory limit can refuse every other write, which must not flood the log.
+    const isNew = last?.message !== wait.message || now - last.at >= FORGET_MS
+    this.#lastFailure = { message: wait.message, at: now }
+    this.#waiting(wait, now, { isUrgent: isNew && (refusal ?? facts.connectError) !== undefined, hasFailed: true })
   }
 
   /** A command has reached the time limit of `durable` or `resend: 'once'`, so the wait is no longer only slow. */
   expired(): void {
-    if (this.#stall) this.#waiting(this.#stall.wait, this.#stall.since, { isUrgent: true })
+    if (this.#stall) this.#waiting(this.#stall.wait, this.#stall.since, { isUrgent: true, hasFailed: true })
   }
 
   /** If a write has waited for the new connection, its success is reported however short the wait was. */
   reconnected(outageMs: number): void {
     if (this.#oldestWrite() === undefined) return
     const now = this.#clock.now()
-    const since = now - outageMs
-    this.#stall ??= { since, seenAt: now - LINGER_MS, samples: 0, wait: this.explain(), awaits: undefined }
-    this.#outage.waiting(this, since, now)
+    const period = { since: Math.min(now - outageMs, this.#stall?.since ?? now), seenAt: now, expiresAt: now }
+    this.#stall ??= { ...period, samples: 0, wait: this.explain(), hasFailed: false, awaits: undefined }
+    this.#outage.reconnected(this, { ...period, expiresAt: Math.max(now + LINGER_MS, this.#stall.expiresAt) })
   }
 
   /** A successful reply is about to reach its caller. */
@@ -135,6 +183,29 @@ export class WaitMonitor {
     if (this.#stall && (this.#stall.awaits ?? replicas) === replicas) this.#succeeded()
   }
 
+  /** This client is the template of a pool, which has had no working connection for a caller who came at `since`. */
+  borrowFailed(since: number, problem: unknown): void {
+    if (!this.#sources.connector.isForMaster) return
+    const connectError = problem instanceof Error ? problem.message : undefined
+    const wait = explainWait({ ...gatherWaitFacts(this.#sources), connectError })
+    this.#waiting(wait, since, { isUrgent: this.#clock.now() - since >= REPORT_AFTER_MS, hasFailed: true })
+  }
+
+  borrowed(): void {
+    if (this.#stall) this.#succeeded()
+  }
+
+  /** Whether `retryStrategy` has ended the client, and not the application. Its writes fail, which is an outage. */
+  get #hasGivenUp(): boolean {
+    const { status, isEnding } = this.#sources.redis
+    return status === 'end' && this.#wasCutOff && !isEnding
+  }
+
+  get #isClosed(): boolean {
+    const { status, isEnding } = this.#sources.redis
+    return status === 'end' ? !this.#hasGivenUp : isEnding && status !== 'ready'
+  }
+
   readonly #sample = (): void => {
     const { redis, gate } = this.#sources
     const now = this.#clock.now()
@@ -144,33 +215,39 @@ export class WaitMonitor {
     if (previous?.isResolved && historyOf(previous).isExamined && this.#provesRecovery(previous)) this.#succeeded()
     if (this.#oldest && write && write === previous) this.#waiting(this.explain(write), this.#oldest.since)
     else this.#oldest = write && { command: new WeakRef(write), since: now }
-    if (this.#stall && now - this.#stall.seenAt >= FORGET_MS) this.#forget()
+    if (this.#stall && (this.#isClosed || now - this.#stall.seenAt >= FORGET_MS)) this.#forget()
     this.#outage.review(now)
     const hasWork = this.#stall || write || redis.queues.has('in-flight') || gate.held.length > 0
-    if (hasWork && (redis.status === 'ready' || !redis.isEnding)) this.start()
+    if (hasWork && !this.#isClosed) this.start()
   }
 
-  #waiting(wait: Wait, from: number, { isUrgent, awaits }: { isUrgent?: boolean; awaits?: ReplicaCount } = {}): void {
+  #waiting(wait: Wait, from: number, { isUrgent, awaits, ...evidence }: Evidence = {}): void {
+    if (this.#isClosed) return
     const now = this.#clock.now()
     const before = this.#stall
     const since = Math.min(before?.since ?? from, from)
     const samples = (before?.samples ?? 0) + 1
-    this.#stall = { since, seenAt: now, samples, wait, awaits: awaits ?? before?.awaits }
+    const hasFailed = evidence.hasFailed ?? before?.hasFailed ?? false
+    // An application that writes rarely stays blocked between its attempts, and a busy one that stops is soon idle.
+    const lingerMs = before
+      ? Math.max(LINGER_MS, before.expiresAt - before.seenAt, 2 * (now - before.seenAt))
+      : LINGER_MS
+    const period = { since, seenAt: now, expiresAt: now + lingerMs }
+    this.#stall = { ...period, samples, wait, hasFailed, awaits: awaits ?? before?.awaits }
     this.start()
     // Once its obstacle has gone, every write waits for its reply for a moment.
     if (wait.reason === 'reply' && before && before.wait.reason !== 'reply') return
-    if (isUrgent || (samples >= REPORT_AFTER_SAMPLES && now - since >= REPORT_AFTER_MS))
-      this.#outage.waiting(this, since, now, {
-        ...wait,
-        isOnlySlow: this.#isOnlySlow(wait, isUrgent || awaits !== undefined),
-      })
+    if (isUrgent || (samples >= REPORT_AFTER_SAMPLES && now - since >= REPORT_AFTER_MS)) {
+      const isOnlySlow = !hasFailed && now - from < BLOCKED_AFTER_MS && this.#isOnlySlow(wait, awaits !== undefined)
+      this.#outage.waiting(this, period, { ...wait, isOnlySlow })
+    } else this.#outage.prolong(this, period)
   }
 
-  #isOnlySlow({ reason }: Wait, hasRejected: boolean): boolean {
+  #isOnlySlow({ reason }: Wait, isUnconfirmed: boolean): boolean {
     const { lastError, watch } = this.#sources.connector
     if (lastError || watch.isMasterSuspected) return false
     if (reason === 'reply' || !this.#hasConnected) return true
-    return !hasRejected && isSlowConfirmation(gatherWaitFacts(this.#sources, this.#oldest?.command.deref()))
+    return !isUnconfirmed && isSlowConfirmation(gatherWaitFacts(this.#sources, this.#oldest?.command.deref()))
   }
 
   #succeeded(): void {
@@ -192,6 +269,8 @@ export class WaitMonitor {
     if (historyOf(command).leaseError && !policy.leaseLimit) return false
     const transaction = transactionOf(command)
     if (transaction && specOf(command).name !== 'exec') return false
+    if (stall.wait.reason === 'refusal')
+      return (transaction?.commands ?? [command]).some((each) => this.#endsRefusal(each, stall))
     const needsReplicas = (each: Sendable): boolean =>
       this.#hasWriteFlag(each) && !specOf(each).runsScript && !specOf(each).publishes
     const isKnown = connector.watch.facts.commands !== UNKNOWN_TABLE
@@ -200,6 +279,14 @@ export class WaitMonitor {
     const { refusal, shortage, cluster } = gatherWaitFacts(this.#sources)
     if (refusal || shortage) return historyOf(command).refusals !== undefined
     return stall.wait.reason !== 'replicas' || (!specOf(command).publishes && cluster?.replicas.up !== 0)
+  }
+
+  /** A full master still accepts DEL, PUBLISH and some scripts. A script therefore counts only once the refusals have stopped. */
+  #endsRefusal(command: Sendable, { wait, expiresAt }: Stall): boolean {
+    const { runsScript, publishes } = specOf(command)
+    const needsMemory = this.#sources.connector.watch.facts.commands.needsMemory(command)
+    if (runsScript || needsMemory === undefined) return this.#clock.now() >= expiresAt
+    return wait.message.includes('OOM ') ? needsMemory : this.#hasWriteFlag(command) && !publishes
   }
 
   #isWrite(command: Sendable): boolean {

@@ -1,4 +1,5 @@
 import { channel } from 'node:diagnostics_channel'
+import { timeOfDay } from '../base/clock.js'
 import type { Wait, WaitReason } from '../base/wait-reason.js'
 
 /** What is published when writes have waited for a reason that is new in this outage. */
@@ -8,28 +9,61 @@ export interface WritesWaitingMessage extends Wait {
   readonly isOnlySlow?: boolean
 }
 
-/** What is published when a write has succeeded after an outage. */
-export interface WritesResumedMessage {
+/** What is published when writes become blocked, are blocked for another reason, or are no longer blocked. */
+export interface WritesBlockedMessage {
   readonly masterName: string
-  /** The time from the start of the outage to that write, in milliseconds. */
-  readonly outageMs: number
+  /** Tells apart the topologies of this process that have the same master name. */
+  readonly topologyId: number
+  /** `undefined` if they are no longer blocked. */
+  readonly reason: WaitReason | undefined
 }
 
-/** A client counts as waiting for this long after it was last seen to, which bridges the gaps between failing writes. */
-export const LINGER_MS = 1000
+/** What is published when a write has succeeded after an outage, or when its clients have closed or stopped writing. */
+export interface OutageMessage {
+  readonly masterName: string
+  /** The start of the outage, as a `Date.now()` value. */
+  readonly since: number
+  /** The time from then to that write, or else to the last one that waited or failed, in milliseconds. */
+  readonly outageMs: number
+  /** The first reason for which writes were blocked; `undefined` if they were only slow, or behind a blocking command. */
+  readonly reason: WaitReason | undefined
+  /** Everything that writes waited for, in order. */
+  readonly message: string
+}
+
+/** A client's writes have waited or failed from `since` to `seenAt`, and are assumed to do so until `expiresAt`. */
+export interface WaitPeriod {
+  readonly since: number
+  readonly seenAt: number
+  readonly expiresAt: number
+}
+
+type ReportedWait = Omit<WritesWaitingMessage, 'masterName'>
+
+/** A reason is reported again when something is known to have failed, and when a missing connection gets its first details. */
+const isNews = (wait: ReportedWait, before: ReportedWait): boolean => {
+  const isExplained = wait.reason === 'connection' && wait.message.startsWith(`${before.message}: `)
+  return !wait.isOnlySlow && (before.isOnlySlow || isExplained)
+}
 
 const waitingChannel = channel('switchmaster:writes-waiting')
+const blockedChannel = channel('switchmaster:writes-blocked')
 const resumedChannel = channel('switchmaster:writes-resumed')
+const abandonedChannel = channel('switchmaster:writes-abandoned')
 
 /** Combines the waits of all clients of one master, so that a process reports each reason and the recovery once. */
 export class WriteOutage {
   static readonly #byMaster = new WeakMap<object, WriteOutage>()
+  static #count = 0
+  readonly #topologyId = ++WriteOutage.#count
   readonly #masterName: string
-  /** The affected clients, each with the time at which it was last seen waiting. */
-  readonly #clients = new Map<object, number>()
-  /** A reason that was only slow is reported once more when something is known to have failed. */
-  readonly #reported = new Map<WaitReason, 'slow' | 'failed'>()
+  /** The affected clients. Those whose writes are blocked have a reason. */
+  readonly #clients = new Map<object, { readonly expiresAt: number; readonly reason: WaitReason | undefined }>()
+  readonly #reported = new Map<WaitReason, ReportedWait>()
   #since = Number.POSITIVE_INFINITY
+  #seenAt = 0
+  #firstReason: WaitReason | undefined
+  #currentReason: WaitReason | undefined
   /** When an affected client last wrote, unless another has been seen waiting since. */
   #succeededAt: number | undefined
 
@@ -43,16 +77,31 @@ export class WriteOutage {
     this.#masterName = masterName
   }
 
-  /** A client's writes have waited from `since` until `now`. Without `wait`, only their recovery is reported. */
-  waiting(client: object, since: number, now: number, wait?: Omit<WritesWaitingMessage, 'masterName'>): void {
-    this.#clients.set(client, now)
-    this.#since = Math.min(this.#since, since)
-    this.#succeededAt = undefined
-    if (wait === undefined) return
-    const [before, level] = [this.#reported.get(wait.reason), wait.isOnlySlow ? 'slow' : 'failed'] as const
-    if (before === level || before === 'failed') return
-    this.#reported.set(wait.reason, level)
-    waitingChannel.publish({ masterName: this.#masterName, ...wait } satisfies WritesWaitingMessage)
+  waiting(client: object, period: WaitPeriod, wait: ReportedWait): void {
+    // A write behind the application's own blocking command deserves a warning, but is no outage of the cluster.
+    const reason = wait.isOnlySlow || wait.reason === 'blocking-command' ? undefined : wait.reason
+    this.#firstReason ??= reason
+    this.#extend(client, period, reason)
+    const before = this.#reported.get(wait.reason)
+    if (before === undefined || isNews(wait, before)) {
+      this.#reported.set(wait.reason, wait)
+      waitingChannel.publish({ masterName: this.#masterName, ...wait } satisfies WritesWaitingMessage)
+    } else if (wait.message.length > before.message.length) {
+      // The summary also has the details that appear later.
+      this.#reported.set(wait.reason, { ...before, message: wait.message })
+    }
+  }
+
+  /** If a client's wait has been reported, it goes on. */
+  prolong(client: object, period: WaitPeriod): void {
+    const known = this.#clients.get(client)
+    if (known) this.#extend(client, period, known.reason)
+  }
+
+  /** A client's writes have waited for the connection that it now has, so only their recovery is left to report. */
+  reconnected(client: object, period: WaitPeriod): void {
+    this.#firstReason ??= 'connection'
+    this.#extend(client, period, this.#clients.get(client)?.reason)
   }
 
   succeeded(client: object, now: number): void {
@@ -63,24 +112,45 @@ export class WriteOutage {
 
   /** A client has closed or stopped writing, which is no recovery. */
   forget(client: object, now: number): void {
-    if (!this.#clients.delete(client)) return
-    if (this.#clients.size === 0 && this.#succeededAt === undefined) this.#reset()
-    else this.review(now)
+    if (this.#clients.delete(client)) this.review(now)
   }
 
-  /** Reports the recovery if a write has succeeded and no client waits any more. */
+  /** Publishes whether writes are blocked, and the end of the outage once no client waits any more. */
   review(now: number): void {
-    if (this.#succeededAt === undefined) return
-    for (const seenAt of this.#clients.values()) if (now - seenAt < LINGER_MS) return
-    const outageMs = Math.round(this.#succeededAt - this.#since)
-    this.#reset()
-    resumedChannel.publish({ masterName: this.#masterName, outageMs } satisfies WritesResumedMessage)
+    if (this.#since === Number.POSITIVE_INFINITY) return
+    const waiting = [...this.#clients.values()].filter(({ expiresAt }) => now < expiresAt)
+    const reason = waiting.find((client) => client.reason)?.reason
+    if (reason !== this.#currentReason) {
+      this.#currentReason = reason
+      const message: WritesBlockedMessage = { masterName: this.#masterName, topologyId: this.#topologyId, reason }
+      blockedChannel.publish(message)
+    }
+    if (this.#clients.size === 0 || (waiting.length === 0 && this.#succeededAt !== undefined)) this.#end(now)
   }
 
-  #reset(): void {
+  #extend(client: object, { since, seenAt, expiresAt }: WaitPeriod, reason: WaitReason | undefined): void {
+    this.#clients.set(client, { expiresAt, reason })
+    this.#since = Math.min(this.#since, since)
+    this.#seenAt = seenAt
+    this.#succeededAt = undefined
+    if (reason !== this.#currentReason) this.review(seenAt)
+  }
+
+  #end(now: number): void {
+    const hasResumed = this.#succeededAt !== undefined
+    const causes = Array.from(this.#reported.values(), ({ message }) => message)
+    const outage: OutageMessage = {
+      masterName: this.#masterName,
+      since: Math.round(timeOfDay() - (now - this.#since)),
+      outageMs: Math.round((this.#succeededAt ?? this.#seenAt) - this.#since),
+      reason: this.#firstReason,
+      message: causes.join(', then ') || 'waiting for a new connection',
+    }
     this.#clients.clear()
     this.#reported.clear()
     this.#since = Number.POSITIVE_INFINITY
-    this.#succeededAt = undefined
+    this.#succeededAt = this.#firstReason = undefined
+    if (hasResumed) resumedChannel.publish(outage)
+    else if (causes.length > 0) abandonedChannel.publish(outage)
   }
 }

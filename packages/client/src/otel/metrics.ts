@@ -1,5 +1,6 @@
 import { type Meter, metrics } from '@opentelemetry/api'
 import type { CacheMessage, CommandMessage, Fate } from '../delivery/tally.js'
+import type { OutageMessage, WritesBlockedMessage } from '../delivery/write-outage.js'
 import { listen } from '../listen.js'
 import { LOSS_REASONS } from '../loss/report.js'
 import { attributesOf } from './attributes.js'
@@ -13,6 +14,8 @@ const LEASE_STATES = ['expired', 'waived'] as const
  *
  * | metric | kind | unit |
  * |---|---|---|
+ * | `switchmaster.writes.blocked` | up-down counter, with `switchmaster.reason` | `{outage}` |
+ * | `switchmaster.outage.duration` | histogram, with `switchmaster.reason` | `s` |
  * | `switchmaster.failovers` | counter, with `switchmaster.standing` | `{failover}` |
  * | `switchmaster.fence.duration` | histogram, with `switchmaster.reason` | `s` |
  * | `switchmaster.lease.state` | up-down counter, with `switchmaster.state` | `{lease}` |
@@ -38,6 +41,15 @@ const LEASE_STATES = ['expired', 'waived'] as const
  * ```
  */
 export const recordMetrics = (meter: Meter = metrics.getMeter('@switchmaster/client')): (() => void) => {
+  const blocked = meter.createUpDownCounter('switchmaster.writes.blocked', {
+    unit: '{outage}',
+    description: 'Above 0 while the writes of a client wait or fail, and none succeeds.',
+  })
+  const outages = meter.createHistogram('switchmaster.outage.duration', {
+    unit: 's',
+    description: 'Time for which no write succeeded.',
+    advice: { explicitBucketBoundaries: [0.25, 0.5, 1, 2, 3, 5, 10, 20, 30, 60, 120, 300, 900, 3600] },
+  })
   const failovers = meter.createCounter('switchmaster.failovers', {
     unit: '{failover}',
     description: 'Master changes that clients followed.',
@@ -105,7 +117,16 @@ export const recordMetrics = (meter: Meter = metrics.getMeter('@switchmaster/cli
   }
   /** The last message of each cache that is not empty. */
   const caches = new Map<number, CacheMessage>()
+  /** The last message of each topology whose writes are blocked. */
+  const blockedTopologies = new Map<number, WritesBlockedMessage>()
 
+  const countBlocked = (change: number, event: Omit<WritesBlockedMessage, 'topologyId'> | undefined): void => {
+    if (event?.reason) blocked.add(change, { ...attributesOf(event), 'switchmaster.reason': event.reason })
+  }
+  const measureOutage = (event: OutageMessage): void => {
+    if (event.reason)
+      outages.record(event.outageMs / 1000, { ...attributesOf(event), 'switchmaster.reason': event.reason })
+  }
   const countLost = (event: { readonly masterName: string }, atLeast: number, atMost: number): void => {
     lost.add(atLeast, { ...attributesOf(event), 'switchmaster.bound': 'at_least' })
     lost.add(atMost, { ...attributesOf(event), 'switchmaster.bound': 'at_most' })
@@ -142,6 +163,7 @@ export const recordMetrics = (meter: Meter = metrics.getMeter('@switchmaster/cli
       for (const fate of ['held', 'resent', 'uncertain', 'refused'])
         commands.add(0, { ...attributesOf(event), 'switchmaster.fate': fate })
       for (const state of LEASE_STATES) leaseStates.add(0, { ...attributesOf(event), 'switchmaster.state': state })
+      countBlocked(0, { ...event, reason: 'connection' })
       reconnects.add(0, attributesOf(event))
       countLost(event, 0, 0)
       unreplicated.add(0, attributesOf(event))
@@ -157,6 +179,14 @@ export const recordMetrics = (meter: Meter = metrics.getMeter('@switchmaster/cli
     'command-resent': countAs('resent'),
     'command-uncertain': countAs('uncertain'),
     'command-refused': countAs('refused'),
+    'writes-blocked'(event) {
+      countBlocked(-1, blockedTopologies.get(event.topologyId))
+      countBlocked(1, event)
+      if (event.reason) blockedTopologies.set(event.topologyId, event)
+      else blockedTopologies.delete(event.topologyId)
+    },
+    'writes-resumed': measureOutage,
+    'writes-abandoned': measureOutage,
     'writes-lost'(event) {
       countLost(event, event.atLeast, event.atMost)
       unreplicated.add(event.unreplicated, attributesOf(event))
@@ -171,5 +201,7 @@ export const recordMetrics = (meter: Meter = metrics.getMeter('@switchmaster/cli
   return () => {
     stop()
     leases.reset()
+    for (const event of blockedTopologies.values()) countBlocked(-1, event)
+    blockedTopologies.clear()
   }
 }

@@ -44,6 +44,7 @@ export const createPool = (...args: PoolArguments): Pool => {
     return client.on('writes-lost', (event: WritesLostEvent) => tellListeners(() => pool.emit('writes-lost', event)))
   }
   const withLatency = (ms: number): number => insidesOf(template).connector?.watch.withLatency(ms) ?? ms
-  const pool: Pool = new Pool(settings, { clock: systemClock, random: Math.random, withLatency, template, make })
+  const waits = insidesOf(template).delivery?.waits
+  const pool: Pool = new Pool(settings, { clock: systemClock, random: Math.random, withLatency, template, make, waits })
   return pool
 }

@@ -4,6 +4,7 @@ import type { Random } from '../base/random.js'
 import { reconnectDelay } from '../base/reconnect-delay.js'
 import { sleep } from '../base/sleep.js'
 import { within } from '../base/within.js'
+import type { WaitMonitor } from '../delivery/wait-monitor.js'
 import type { PooledRedis } from './connection.js'
 
 /** All that a pool has from outside. The simulation has its own. */
@@ -13,6 +14,8 @@ export interface PoolSurroundings extends Pace {
   readonly template: PooledRedis
   /** Makes a client that connects when it is told to. Throws where there can be none now. */
   readonly make: () => PooledRedis
+  /** A caller who gets no connection issues no write, so no connection can report that outage. */
+  readonly waits?: Pick<WaitMonitor, 'borrowFailed' | 'borrowed'> | undefined
 }
 
 /** How long an idle connection that is on its way to a new master is waited for before another one is opened. */

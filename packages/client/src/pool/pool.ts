@@ -43,6 +43,7 @@ export class Pool extends EventEmitter<PoolEvents> {
   readonly #clock: Clock
   readonly #pace: Pace
   readonly #template: PooledRedis
+  readonly #waits: PoolSurroundings['waits']
   readonly #pool: GenericPool<PooledRedis>
   readonly #factory: ConnectionFactory
   readonly #leases = new Set<Lease>()
@@ -61,6 +62,7 @@ export class Pool extends EventEmitter<PoolEvents> {
     this.#clock = surroundings.clock
     this.#pace = surroundings
     this.#template = surroundings.template
+    this.#waits = surroundings.waits
     this.#factory = new ConnectionFactory(surroundings, this.#closing.signal, (error) =>
       tellListeners(() => this.emit('error', error)),
     )
@@ -145,6 +147,7 @@ export class Pool extends EventEmitter<PoolEvents> {
       throw poolExhausted(maxWaiting, this.stats, this.#obstacle())
     }
     this.#waiting++
+    const since = this.#clock.now()
     const acquiring = this.#pool.acquire()
     try {
       const giveUp = signal ? AbortSignal.any([signal, this.#shut.signal]) : this.#shut.signal
@@ -152,6 +155,8 @@ export class Pool extends EventEmitter<PoolEvents> {
     } catch (error) {
       // A connection that comes after all is for the next one.
       acquiring.then((late) => this.#pool.release(late)).catch(() => {})
+      const isConnected = [...this.#leases].some(({ client }) => client.status === 'ready')
+      if (!isConnected && !this.#closed) this.#waits?.borrowFailed(since, this.#factory.problem)
       if (!(error instanceof Error) || error.name !== 'TimeoutError' || signal?.aborted) throw error
       this.#counters.timeouts++
       throw poolTimeout(acquireTimeoutMs, this.stats, this.#factory.problem, this.#obstacle())
@@ -178,6 +183,7 @@ export class Pool extends EventEmitter<PoolEvents> {
     const lease: Lease = { client, revoked: new AbortController(), stopClock }
     this.#leases.add(lease)
     this.#counters.served++
+    this.#waits?.borrowed()
     return lease
   }
 

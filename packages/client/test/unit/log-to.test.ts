@@ -2,6 +2,8 @@ import { channel } from 'node:diagnostics_channel'
 import { expect, it } from 'vitest'
 import { logTo } from '../../src/index.js'
 
+const LOSS_PERIOD = 'between 1970-01-01T00:00:01.000Z and 1970-01-01T00:00:02.000Z'
+
 it('a failover is told line by line, on the level that it deserves, until nobody wants to know', () => {
   const lines: string[] = []
   /** As pino: its methods work on itself alone. */
@@ -59,11 +61,29 @@ it.each([
     masterName: 'm',
     reason: 'marker',
     unreplicated: 0,
+    since: 1000,
+    until: 2000,
     ...places,
     ...bounds,
   })
   stop()
-  expect(lines).toEqual([`m: ${line}`])
+  expect(lines).toEqual([`m: ${line}; they were acknowledged ${LOSS_PERIOD}`])
+})
+
+it.each([
+  ['lost', 'resumed'],
+  ['resumed', 'lost'],
+])('one line has an outage and its loss, and no later outage has that loss (%s, then %s)', (...order) => {
+  const lines: string[] = []
+  const stop = logTo({ info: (line) => void lines.push(line), warn: (line) => void lines.push(line) })
+  const outage = { masterName: 'm', since: 3000, outageMs: 4700, message: 'waiting for replicas' }
+  const loss = { masterName: 'm', atLeast: 1, atMost: 1, since: 1000, until: 2000 }
+  for (const name of order) channel(`switchmaster:writes-${name}`).publish(name === 'lost' ? loss : outage)
+  channel('switchmaster:writes-resumed').publish({ ...outage, since: Date.now() + 1 })
+  stop()
+  expect(lines[1]).toContain('4700 ms (from 1970-01-01T00:00:03.000Z, waiting for replicas)')
+  expect(lines[1]).toContain(LOSS_PERIOD)
+  expect(lines[2]).not.toContain(LOSS_PERIOD)
 })
 
 it('a long hold for the write lease, a waiver and its end are logged, and a short hold is not', () => {

@@ -23,9 +23,11 @@ const MESSAGES: ReadonlyArray<readonly [RegExp, Refusal]> = [
 const SCRIPT_PREFIX = /^(?:ERR Error running script \(call to f_\w+\): )?(?:@user_script: ?\d+: )+-/
 const SCRIPT_SUFFIX = / script: (?:\S+, )?on @\w+:\d+\.$/
 
+const textOf = ({ message }: Error): string => message.trimEnd().replace(SCRIPT_PREFIX, '').replace(SCRIPT_SUFFIX, '')
+
 /** `undefined` for every other error. A script can return the same text, so the node must confirm a script's refusal. */
-export const refusalOf = ({ message }: Error): Refusal | undefined => {
-  const text = message.trimEnd().replace(SCRIPT_PREFIX, '').replace(SCRIPT_SUFFIX, '')
+export const refusalOf = (error: Error): Refusal | undefined => {
+  const text = textOf(error)
   return MESSAGES.find(([pattern]) => pattern.test(text))?.[1]
 }
 
@@ -53,3 +55,14 @@ const ABORTED_BECAUSE = /^EXECABORT Transaction discarded because of: /
 /** The reason in an EXECABORT with which the server refuses EXEC itself; any other error as it is. */
 export const causeOf = (error: Error): Error =>
   ABORTED_BECAUSE.test(error.message) ? new Error(error.message.replace(ABORTED_BECAUSE, '')) : error
+
+/** These refusals reach the caller without a retry. NOPERM for a key or a channel is the application's own error. */
+const NOT_RETRIED = /^(?:OOM command not allowed|MISCONF |BUSY \w+ is busy|NOAUTH |NOPERM .* to run the )/
+
+/** The first sentence of an error that is due to the server's state; `undefined` if the command itself is at fault. */
+export const describeRefusal = (error: Error): string | undefined => {
+  if ('code' in error && error.code === 'MARKER_NOT_PERMITTED') return textOf(error.cause as Error)
+  const cause = causeOf(error)
+  const text = textOf(cause)
+  return NOT_RETRIED.test(text) || refusalOf(cause) ? text.split('. ', 1)[0] : undefined
+}

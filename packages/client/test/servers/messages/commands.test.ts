@@ -121,7 +121,7 @@ it('a pool that an outage has filled names the outage, and does not advise a lar
 
 it('a slow confirmation of a durable write is logged as information, and as a warning once the write times out', async () => {
   const levels: string[] = []
-  const note = (level: string) => (line: string) => line.includes('waiting for replicas') && levels.push(level)
+  const note = (level: string) => (line: string) => line.includes('are waiting for replicas') && levels.push(level)
   onTestFinished(logTo({ info: note('info'), warn: note('warn') }))
   const redis = await connect(optionsFor(cluster, { durable: true, commandTimeout: 4000 }))
   await redis.incr('n')
@@ -134,7 +134,7 @@ it('a slow confirmation of a durable write is logged as information, and as a wa
 
 it('a slow confirmation of a durable write is logged as a warning once the limit of durable has passed', async () => {
   const levels: string[] = []
-  const note = (level: string) => (line: string) => line.includes('waiting for replicas') && levels.push(level)
+  const note = (level: string) => (line: string) => line.includes('are waiting for replicas') && levels.push(level)
   onTestFinished(logTo({ info: note('info'), warn: note('warn') }))
   const redis = await connect(optionsFor(cluster, { durable: { timeoutMs: 3000 }, commandTimeout: 0 }))
   await redis.incr('n')
@@ -143,4 +143,21 @@ it('a slow confirmation of a durable write is logged as a warning once the limit
   onTestFinished(() => cluster.resume(replica))
   expect(await rejection(redis.incr('n'))).toMatchObject({ code: 'DURABILITY_NOT_REACHED' })
   expect(levels).toEqual(['info', 'warn'])
+})
+
+it.each([false, true])('a master that is busy with a script blocks writes (durable: %s)', async (durable) => {
+  const [redis, other] = [await connect(optionsFor(cluster, { durable })), await connect(placeOf(cluster.master))]
+  const killer = await connect(placeOf(cluster.master))
+  await redis.incr('n')
+  await other.config('SET', 'lua-time-limit', 10)
+  other.eval('for i = 1, 1e10 do end', 0).catch(() => {})
+  const ping = () => killer.ping().catch(String)
+  await expect.poll(ping, { timeout: 10_000 }).toContain('BUSY')
+  await rejection(redis.incr('n'))
+  const { waiting } = redis.stats()
+  await killer.script('KILL')
+  expect(waiting).toMatchObject({ reason: 'refusal', message: expect.stringContaining('BUSY') })
+  await expect.poll(ping, { timeout: 10_000 }).toBe('PONG')
+  await redis.incr('n')
+  expect(lines).toContainEqual(expect.stringMatching(/writes resumed after \d+ ms \(from 2.*BUSY/))
 })

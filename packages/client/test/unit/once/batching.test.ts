@@ -46,7 +46,11 @@ it('the rest of a run of identical pushes is one batch', () => {
   expect(entries.slice(0, 2).map((entry) => gather(entry, () => true, scriptIn).length)).toEqual([1, 2])
 })
 
-const table = { kindOf: (name: string) => (READS.includes(name) ? 'read' : 'write'), fitsArity: () => true } as const
+const table = {
+  kindOf: (name: string) => (READS.includes(name) ? 'read' : 'write'),
+  fitsArity: () => true,
+  needsMemory: () => true,
+} as const
 
 it.each([
   ["return redis.call('GET', KEYS[1])", true],

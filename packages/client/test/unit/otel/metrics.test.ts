@@ -76,6 +76,7 @@ it('every counter is there from the beginning, with each of its attributes', () 
     'switchmaster.commands refused 0',
     'switchmaster.lease.state expired 0',
     'switchmaster.lease.state waived 0',
+    'switchmaster.writes.blocked connection 0',
     'switchmaster.reconnects 0',
     'switchmaster.writes.lost at_least 0',
     'switchmaster.writes.lost at_most 0',
@@ -173,4 +174,26 @@ it('the state of the lease does not outlast the recording', () => {
   expect(['waived 500', 'expired'].map(lease.publish)).toEqual(['0/1', '1/1'])
   lease.stop()
   expect(lease.states).toEqual({ expired: 0, waived: 0 })
+})
+
+it('blocked writes are counted by reason, and the count returns to 0 whenever the recording starts or stops', () => {
+  const sums: Record<string, number> = {}
+  const instrument = (name: string) => {
+    const add = (value: number, attributes: Attributes) => {
+      const key = `${name.split('.').at(-1)} ${attributes['switchmaster.reason']}`
+      sums[key] = (sums[key] ?? 0) + value
+    }
+    return { add, record: add }
+  }
+  const publish = (name: string, event: object) => channel(`switchmaster:writes-${name}`).publish(event)
+  const stop = recordMetrics(new Proxy({} as Meter, { get: () => instrument }))
+  for (const reason of [undefined, 'reply', 'connection']) publish('blocked', { topologyId: 1, reason })
+  publish('blocked', { topologyId: 2, reason: 'connection' })
+  publish('resumed', { outageMs: 1500, reason: 'reply' })
+  publish('abandoned', { outageMs: 2000, reason: 'reply' })
+  publish('resumed', { outageMs: 1000, reason: undefined })
+  expect(sums).toEqual({ 'blocked reply': 0, 'blocked connection': 2, 'duration reply': 3.5 })
+  stop()
+  stop()
+  expect(sums['blocked connection']).toBe(0)
 })

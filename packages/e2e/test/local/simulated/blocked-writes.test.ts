@@ -1,0 +1,139 @@
+import { expect, it, vi } from 'vitest'
+import { atNight } from '../../rounds.js'
+import { run } from './run.js'
+
+vi.setConfig({ testTimeout: 300_000 })
+
+/** Returns each change of the state, the ends of outages and the notes of `body` in order, with the warnings about writes. */
+const observe = (client: object, body: string) =>
+  run(`
+    const cluster = await startSimulated(harness, { downAfterMs: 600_000 })
+    const { master, replicas, sentinels, masterName: name } = cluster
+    const command = (text) => cluster.command(master, ...text.split(' '))
+    await command('ACL SETUSER app on >secret ~* &* +@all')
+    const place = await cluster.place('app')
+    const options = { name, sentinels: sentinels.map(({ host, port }) => ({ host, port })), ...${JSON.stringify(client)} }
+    const redis = place.run(() => new (clientLibrary().Redis)(options).on('error', () => {}))
+    await sleep(2000)
+    await redis.incr('n')
+    const seen = { events: [], warnings: [] }
+    const note = (event) => seen.events.push(event)
+    const { subscribe } = process.getBuiltinModule('node:diagnostics_channel')
+    subscribe('switchmaster:writes-blocked', ({ reason }) => note(reason ?? 'clear'))
+    subscribe('switchmaster:writes-waiting', ({ message, isOnlySlow }) => isOnlySlow || seen.warnings.push(message))
+    for (const end of ['resumed', 'abandoned'])
+      subscribe('switchmaster:writes-' + end, (outage) => { note(end); seen.outage ??= outage })
+    const write = async (ms, send = () => redis.incr('n'), everyMs = 200) => {
+      for (let at = 0; at < ms; at += everyMs) { place.run(send).catch(() => {}); await sleep(everyMs) }
+    }
+    ${body}
+    return seen`)
+
+const commands = (...texts: string[]): string => texts.map((text) => `await command('${text}')`).join('; ')
+
+const FAULTS = {
+  silent: ['await cluster.pause(master)', 'await cluster.resume(master)', /a reply/],
+  unreachable: ["await cluster.isolate(place, { from: master, how: 'reset' })", 'await cluster.heal()', /a connection/],
+  full: [commands('CONFIG SET maxmemory 1'), commands('CONFIG SET maxmemory 0'), /OOM/],
+  'short of replicas': [
+    commands('CONFIG SET min-replicas-to-write 3'),
+    commands('CONFIG SET min-replicas-to-write 0'),
+    /NOREPLICAS/,
+  ],
+  'a replica': [
+    "await cluster.command(master, 'REPLICAOF', master.host, master.port)",
+    commands('REPLICAOF NO ONE'),
+    /to be a master/,
+  ],
+  'refusing the password': [
+    commands('ACL SETUSER app off', 'CLIENT KILL USER app'),
+    commands('ACL SETUSER app on'),
+    /WRONGPASS/,
+  ],
+  'forbidding writes': [commands('ACL SETUSER app -@write'), commands('ACL SETUSER app +@all'), /NOPERM/],
+} as const
+
+const CLIENTS = [{}, { durable: true }, { commandTimeout: 100 }, { enableOfflineQueue: false, maxRetriesPerRequest: 0 }]
+
+const ROWS = Object.entries(FAULTS).flatMap(([name, fault], i) =>
+  CLIENTS.flatMap((client, j) => {
+    const row = [name, client, fault] as const
+    return (i + j) % CLIENTS.length === 0 ? [row] : atNight(row)
+  }),
+)
+
+it.each(ROWS)(
+  'writes are blocked without a break while the master is %s (%j)',
+  (_, client, [inject, repair, cause]) => {
+    const body = `${inject}; await write(12_000); note('repair'); ${repair}; await write(10_000)`
+    const seen = observe({ username: 'app', password: 'secret', ...client }, body)
+    expect(seen.events?.join(' '), JSON.stringify(seen)).toMatch(
+      /^((?!clear)\S+ )+repair ((?!clear)\S+ )*clear resumed$/,
+    )
+    expect(seen.warnings.join()).toMatch(cause)
+    expect(seen.outage.message).toMatch(cause)
+    expect(seen.outage.outageMs).toBeGreaterThan(11_000)
+  },
+)
+
+const [FILL, FREE] = FAULTS.full
+
+it.each([
+  ['an idle client has no outage', {}, 'await cluster.kill(master); await sleep(8000)', ''],
+  ['WRONGTYPE is no outage', {}, "await write(6000, () => redis.lpush('n', 1))", ''],
+  ['a write behind a blocking pop is not blocked', {}, "redis.blpop('list', 0); await write(7000)", ''],
+  [
+    'closing ends the state',
+    {},
+    `${FILL}; await write(400); await redis.quit(); await write(2000)`,
+    'refusal clear abandoned',
+  ],
+  [
+    'a client that stops writing is no longer blocked',
+    {},
+    `${FILL}; await write(2000); await sleep(1500)`,
+    'refusal clear',
+  ],
+  [
+    'a rare writer stays blocked from its second failure on',
+    {},
+    `${FILL}; await write(20_000, undefined, 5000)`,
+    'refusal clear refusal',
+  ],
+  [
+    'what a full master accepts does not end the state',
+    {},
+    `${FILL}; await write(3000, () => redis.pipeline().incr('n').del('a').eval('return 1', 0).exec())`,
+    'refusal',
+  ],
+  [
+    'refused scripts are an outage, which a script ends',
+    { durable: true },
+    `const script = () => redis.eval("return redis.call('incr', KEYS[1])", 1, 'n')
+    ${FILL}; await write(2000, script); ${FREE}; await write(2000, script)`,
+    'refusal clear resumed',
+  ],
+  [
+    'a master that refuses every other write is reported once',
+    {},
+    `for (let i = 0; i < 9; i++) { ${FILL}; await write(200); ${FREE}; await write(200) }`,
+    'refusal clear resumed',
+  ],
+  [
+    'a pool that cannot connect is blocked',
+    {},
+    `const pool = place.run(() => clientLibrary().createPool({ ...options, pool: { acquireTimeoutMs: 1000 } }))
+    const use = () => pool.use((redis) => redis.incr('n'))
+    ${FAULTS.unreachable[0]}; await write(5000, use); note('repair'); await cluster.heal(); await write(5000, use)`,
+    'connection repair clear resumed',
+  ],
+  [
+    'a client that has given up reconnecting is blocked until it is closed',
+    { retryStrategy: null },
+    'await cluster.kill(master); await write(4000); note(redis.status); redis.disconnect(); await write(1000)',
+    'connection end clear abandoned',
+  ],
+])('%s', (_, client, body, expected) => {
+  const seen = observe(client, body)
+  expect(seen.events?.join(' '), JSON.stringify(seen)).toBe(expected)
+})
