@@ -35,12 +35,21 @@ groups:
         labels: { severity: warning }
         annotations: { summary: A sentinel is in TILT mode and does not take part in failovers. }
       # The link is also down while a replica loads, receives a snapshot or waits for one. A resync that stalls or fails starts over.
+      # Only the master knows that a replica waits, under an address that no label of the replica has. So a wait excuses a link
+      # only if the master lists every replica, apart from those that load their own files.
       - alert: RedisReplicaWithoutMaster
         expr: |
           (
             redis_master_link_up == 0
             unless on (instance) (redis_loading_dump_file == 1 or redis_master_sync_in_progress == 1)
-            unless on (namespace, cluster) redis_connected_slave_offset_bytes{slave_state="wait_bgsave"}
+            unless on (namespace, cluster) (
+              count by (namespace, cluster) (redis_connected_slave_offset_bytes)
+              >= count by (namespace, cluster) (
+                redis_master_link_up
+                unless on (instance) (redis_loading_dump_file == 1 unless on (instance) redis_master_sync_in_progress == 1)
+              )
+              and on (namespace, cluster) redis_connected_slave_offset_bytes{slave_state="wait_bgsave"}
+            )
           )
           or (redis_master_link_up == 0 and on (namespace, cluster) increase(redis_replica_resyncs_full[1h]) > 5)
         for: 1m
@@ -50,7 +59,38 @@ groups:
         expr: redis_slave_priority == 0 unless on (instance) redis_master_link_up == 0
         for: 10m
         labels: { severity: warning }
-        annotations: { summary: A replica has not finished its initial sync and cannot be promoted. }
+        annotations: { summary: A connected replica has priority 0 and cannot be promoted. }
+      # A dead machine takes its exporters with it, so these two ask the remaining sentinels. After a scale-down, the sentinels
+      # take up to three minutes to forget a pod.
+      - alert: RedisReplicaMissing
+        expr: |
+          max by (namespace, cluster, master_name) (redis_sentinel_master_slaves)
+          - max by (namespace, cluster, master_name) (redis_sentinel_master_ok_slaves) > 0
+        for: 5m
+        labels: { severity: warning }
+        annotations: { summary: The sentinels cannot reach a replica or a former master. }
+      - alert: RedisSentinelMissing
+        expr: |
+          max by (namespace, cluster, master_name) (redis_sentinel_master_sentinels)
+          - max by (namespace, cluster, master_name) (redis_sentinel_master_ok_sentinels) > 0
+          or (
+            max by (namespace, cluster, master_name) (max_over_time(redis_sentinel_master_sentinels[1d]))
+            and on (namespace, cluster) redis_up
+            unless on (namespace, cluster) redis_sentinel_master_sentinels
+          )
+        for: 2m
+        labels: { severity: warning }
+        annotations: { summary: A sentinel is down or unreachable. }
+      # The loss of the node would leave no master with a replica, or no majority of the sentinels. Prometheus has to set `node`.
+      - alert: RedisPodsShareNode
+        expr: |
+          (count by (namespace, cluster, node) (redis_connected_slaves{node!=""}) > 1)
+          >= on (namespace, cluster) group_left () (count by (namespace, cluster) (redis_connected_slaves) - 1)
+          or (count by (namespace, cluster, node) (redis_sentinel_tilt{node!=""}) > 1)
+          >= on (namespace, cluster) group_left () (count by (namespace, cluster) (redis_sentinel_tilt) / 2)
+        for: 10m
+        labels: { severity: warning }
+        annotations: { summary: One node runs so many of the pods that the cluster would not survive its loss. }
       - alert: RedisPodWithoutServer
         expr: redis_up == 0
         for: 2m
@@ -66,7 +106,14 @@ groups:
         for: 5m
         labels: { severity: warning }
         annotations: { summary: Memory usage is above 90% of maxmemory. }
-      # The applications export these metrics, with recordMetrics() of the client. The lower bound does not count scripts.
+      # The applications export these metrics, with recordMetrics() of the client. The reason can change during an outage, and
+      # as a label it would restart the 30 s.
+      - alert: RedisWritesBlocked
+        expr: sum by (namespace, switchmaster_master_name) (switchmaster_writes_blocked) > 0
+        for: 30s
+        labels: { severity: critical }
+        annotations: { summary: An application cannot write. Its log and the dashboard give the reason. }
+      # The lower bound does not count scripts.
       - alert: RedisWritesLost
         expr: |
           sum by (namespace, switchmaster_master_name) (

@@ -13,6 +13,7 @@ const falsified = ({ timeline, during, status, unheard }: Observation): Record<s
     stats: { during: stats },
     'stats after the repair': { after: stats },
     ...(during.waiting && { 'one line with the cause': { timeline: [...causes, ...timeline] } }),
+    ...(during.waiting && { warning: { warnings: [] }, summary: { timeline: causes } }),
     'no other cause': { timeline: [wrongCause, ...timeline] },
     'no early recovery': { timeline: ['writes resumed', FAILED, ...timeline] },
     recovery: { timeline: [...timeline, wrongCause] },

@@ -8,6 +8,7 @@ const WORDS: Partial<Record<WaitReason, RegExp>> = {
   failover: /waiting for a failover/,
   lease: /waiting for the write lease/,
   replicas: /waiting for replicas/,
+  refusal: /waiting for 127\.\S+ to accept writes/,
   reply: /waiting for a reply from 127\./,
 }
 
@@ -24,15 +25,18 @@ export const untruths = (fault: Fault, seen: Observation): string[] => {
   const isPassing = (line: string) => passing.some((reason) => WORDS[reason]?.test(line))
   const nextResult = (index: number) => timeline.slice(index).find((entry) => entry === WRITTEN || entry === FAILED)
   const checks = {
-    error: waitsFor
-      ? error?.message === 'Command timed out' && error.waitingFor === waitsFor && namesCause(error.cause?.message)
-      : (rejects?.test(String(error)) ?? error === undefined),
+    error:
+      waitsFor && !rejects
+        ? error?.message === 'Command timed out' && error.waitingFor === waitsFor && namesCause(error.cause?.message)
+        : (rejects?.test(String(error)) ?? error === undefined),
     stats: waitsFor ? during.waiting?.reason === waitsFor && namesCause(during.waiting.message) : !during.waiting,
     'stats after the repair': after.waiting === null,
     'one line with the cause': beforeRepair.filter((line) => namesCause(line)).length === (waitsFor ? 1 : 0),
     'no other cause': beforeRepair.filter(isWaiting).every((line) => namesCause(line) || isPassing(line)),
     'no early recovery': timeline.every((line, index) => !isResumed(line) || nextResult(index) === WRITTEN),
     recovery: timeline.findLastIndex(isResumed) >= timeline.findLastIndex(isWaiting),
+    warning: !waitsFor || seen.warnings.some((line) => namesCause(line)),
+    summary: !waitsFor || timeline.some((line) => isResumed(line) && namesCause(line)),
     failover: beforeRepair.some((line) => line.includes('master changed')) === failsOver,
     unheard: seen.unheard === unheard && during.sentinelsHeard === 3 - unheard,
     'no early return of sentinels': !beforeRepair.some(

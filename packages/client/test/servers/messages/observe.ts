@@ -2,6 +2,7 @@ import { setTimeout as elapse } from 'node:timers/promises'
 import { type CommandTimeoutError, logTo, Redis, type Stats } from '@switchmaster/client'
 import { until } from '../../../../e2e/src/base/wait.js'
 import { startLocal } from '../../../../e2e/src/index.js'
+import type { Monitoring, startMonitoring } from '../../../../manifests/test/servers/night/monitoring.js'
 import type { Report } from '../../../src/cli/status/report.js'
 import { switchmaster } from '../cli/switchmaster.js'
 import { errorsOf, optionsFor } from '../support.js'
@@ -14,6 +15,7 @@ export const REPAIR = '(the repair begins)'
 
 export interface Observation {
   readonly timeline: readonly string[]
+  readonly warnings: readonly string[]
   /** The result of the last write before the repair. */
   readonly error: (Error & Partial<CommandTimeoutError>) | undefined
   readonly during: Stats
@@ -51,19 +53,39 @@ const repair = async (scene: Scene, fault: Fault): Promise<void> => {
   if (fault.failsOver) await cluster.waitHealthy({ hurry: true })
 }
 
-/** Runs one writer and one subscriber through a fault and its repair. */
-export const observe = async (fault: Fault, mode: Mode): Promise<Observation> => {
+const BLOCKED = 'RedisWritesBlocked'
+
+/** Waits until these alerts fire. Unless it is among them, `RedisWritesBlocked` must not even be pending. */
+const untilAlerts = async ({ query }: Monitoring, expected: readonly string[]): Promise<void> => {
+  let alerts: string[] = []
+  const areRight = async () => {
+    alerts = (await query('ALERTS')).map(({ alertname, alertstate }) => `${alertname} ${alertstate}`)
+    const isFalseAlarm = !expected.includes(BLOCKED) && alerts.some((alert) => alert.startsWith(BLOCKED))
+    return (expected.every((name) => alerts.includes(`${name} firing`)) && !isFalseAlarm) || undefined
+  }
+  await until(areRight, {
+    timeoutMs: 80_000,
+    everyMs: 250,
+    what: `the alerts [${expected}]`,
+    explain: () => `${alerts}`,
+  })
+}
+
+/** Runs one writer and one subscriber through a fault and its repair. With `monitor`, the repair waits for the fault's alerts. */
+export const observe = async (fault: Fault, mode: Mode, monitor?: typeof startMonitoring): Promise<Observation> => {
   await using cluster = await startLocal({
     network: 'proxied',
     replicas: fault.replicas ?? 2,
     downAfterMs: fault.failsOver ? 2000 : 60_000,
     config: { 'min-replicas-to-write': `${fault.minReplicas ?? 1}`, 'min-replicas-max-lag': '3' },
   })
+  await using monitoring = await monitor?.(cluster, fault.labels)
   const { master, replicas, sentinels } = cluster
   const scene = { cluster, master, replicas, sentinels, app: await cluster.place('app') }
   const options = optionsFor(cluster, { durable: mode === 'durable', commandTimeout: 1000, ...fault.options })
   const [redis, subscriber] = scene.app.run(() => [new Redis(options), new Redis(options)] as const)
   const timeline: string[] = []
+  const warnings: string[] = []
   const results: Array<Error | undefined> = []
   const reach = (what: string, isReached: () => boolean) =>
     until(() => isReached() || undefined, { timeoutMs: 40_000, what, explain: () => [...new Set(timeline)].join('\n') })
@@ -92,21 +114,31 @@ export const observe = async (fault: Fault, mode: Mode): Promise<Observation> =>
     await Promise.all([hears(3), writesThat('succeed')])
     await scene.app.run(() => subscriber.subscribe('news'))
     timeline.length = 0
-    stopLogging = logTo({ info: (line) => timeline.push(line), warn: (line) => timeline.push(line) })
+    stopLogging = logTo({
+      info: (line) => timeline.push(line),
+      warn: (line) => [timeline.push(line), warnings.push(line)],
+    })
 
     await fault.inject(scene)
     if (fault.failsOver) await reach('the new master', () => cluster.master !== master && redis.stats().reconnects > 0)
     await hears(3 - (fault.unheard ?? 0))
-    await writesThat(fault.waitsFor || fault.rejects ? 'fail' : 'succeed')
+    await writesThat(fault.waitsFor ? 'fail' : 'succeed')
     const seen = { error: results.at(-1), during: redis.stats(), unheard: redis.topology.unheard.length }
     const status = await statusOf(scene)
-    const down = [...cluster.nodes, ...sentinels].filter(({ state }) => state !== 'running').map(({ port }) => port)
+    const down = [...cluster.nodes, ...sentinels].filter(({ state }) => state !== 'running')
+    if (monitoring) {
+      // A lost machine takes its exporters with it.
+      await Promise.all(down.map(monitoring.stopExporter))
+      await untilAlerts(monitoring, [...(fault.waitsFor ? [BLOCKED] : []), ...(fault.alerts ?? [])])
+    }
 
     timeline.push(REPAIR)
     await repair(scene, fault)
     await hears(3)
     await writesThat('succeed')
-    return { ...seen, status, down, after: redis.stats(), timeline: [...timeline] }
+    const repaired = { after: redis.stats(), timeline: [...timeline] }
+    if (monitoring) await untilAlerts(monitoring, [])
+    return { ...seen, ...repaired, status, warnings, down: down.map(({ port }) => port) }
   } finally {
     isWriting = false
     stopLogging()

@@ -29,6 +29,17 @@ const reports = (reason: string): string =>
   `switchmaster_loss_reports_total{namespace="shop",switchmaster_reason="${reason}"}`
 const REPORTED: Figures = { [AT_LEAST]: 0, [AT_MOST]: 'rising', [UNREPLICATED]: 0, [reports('unknown-history')]: 0 }
 const lease = (state: string): string => `switchmaster_lease_state{namespace="shop",switchmaster_state="${state}"}`
+const blocked = (reason: string): string =>
+  `switchmaster_writes_blocked{namespace="shop",switchmaster_reason="${reason}"}`
+const counted = (pod: string, kind: string, ok: number, known: number): Figures => ({
+  [of(pod, `sentinel_master_ok_${kind}`)]: ok,
+  [of(pod, `sentinel_master_${kind}`)]: known,
+})
+/** The pods of another cluster, with one letter for the node of each. */
+const placed = (kind: 'redis' | 'sentinel', nodes: string): Figures => {
+  const name = kind === 'redis' ? 'connected_slaves' : 'sentinel_tilt'
+  return Object.fromEntries([...nodes].map((node, i) => [`redis_${name}{instance="${kind}${i}",node="${node}"}`, 0]))
+}
 const LAST_GOOD = job('status_last_successful_time')
 
 /** Prometheus' clock begins at 0, so what was before is negative. */
@@ -47,6 +58,8 @@ const HEALTHY: Figures = {
   [names('sentinel-1', 'a')]: 1,
   [of('sentinel-0', 'sentinel_master_ckquorum_status')]: 1,
   [of('sentinel-0', 'sentinel_tilt')]: 0,
+  ...counted('sentinel-0', 'slaves', 1, 1),
+  ...counted('sentinel-0', 'sentinels', 3, 3),
   [job('created')]: -100 * HOUR_S,
   [LAST_GOOD]: -25 * HOUR_S,
 }
@@ -55,6 +68,10 @@ const without = (part: string): Figures =>
   Object.fromEntries(Object.keys(HEALTHY).flatMap((series) => (series.includes(part) ? [[series, undefined]] : [])))
 
 const UNSYNCED: Figures = { [of('redis-1', 'master_link_up')]: 0, [of('redis-1', 'slave_priority')]: 0 }
+const WAITING: Figures = {
+  ...UNSYNCED,
+  [of('redis-0', 'connected_slave_offset_bytes', ',slave_state="wait_bgsave"')]: 0,
+}
 const RECEIVING: Figures = { ...UNSYNCED, [of('redis-1', 'master_sync_in_progress')]: 1 }
 
 const FAULTS: ReadonlyArray<readonly [alertAndSeverity: string, when: string, afterS: number, figures: Figures]> = [
@@ -81,6 +98,22 @@ const FAULTS: ReadonlyArray<readonly [alertAndSeverity: string, when: string, af
     120,
     { ...RECEIVING, [of('redis-0', 'replica_resyncs_full')]: 'rising' },
   ],
+  [
+    'RedisReplicaWithoutMaster warning',
+    'a link is down while another replica gets a snapshot',
+    60,
+    { ...WAITING, ...RECEIVING, [of('redis-2', 'master_link_up')]: 0 },
+  ],
+  [
+    'RedisReplicaMissing warning',
+    'only one sentinel remembers a dead replica',
+    300,
+    counted('sentinel-1', 'slaves', 1, 2),
+  ],
+  ['RedisSentinelMissing warning', 'one is dead', 120, counted('sentinel-0', 'sentinels', 2, 3)],
+  ['RedisPodsShareNode warning', 'a node has two of three data pods', 600, placed('redis', 'abb')],
+  ['RedisPodsShareNode warning', 'a node has two of three sentinels', 600, placed('sentinel', 'aab')],
+  ['RedisWritesBlocked critical', 'a client cannot write', 30, { [blocked('reply')]: 1, [blocked('connection')]: 0 }],
   ['RedisReplicaNotPromotable warning', 'a priority is 0', 600, { [of('redis-1', 'slave_priority')]: 0 }],
   ['RedisPodWithoutServer warning', 'a server is silent', 120, { ...without('redis-1'), [of('redis-1', 'up')]: 0 }],
   ['RedisWritesRefused critical', 'the master has no replica', 30, { [of('redis-0', 'connected_slaves')]: 0 }],
@@ -108,10 +141,13 @@ const FAULTS: ReadonlyArray<readonly [alertAndSeverity: string, when: string, af
 const NO_FAULTS: ReadonlyArray<readonly [when: string, figures: Figures]> = [
   ['all is well', {}],
   ['a replica loads', { ...UNSYNCED, [of('redis-1', 'loading_dump_file')]: 1 }],
+  ['a replica waits for a snapshot', WAITING],
   [
-    'a replica waits for a snapshot',
-    { ...UNSYNCED, [of('redis-0', 'connected_slave_offset_bytes', ',slave_state="wait_bgsave"')]: 0 },
+    'one replica waits while another loads its files',
+    { ...WAITING, [of('redis-2', 'master_link_up')]: 0, [of('redis-2', 'loading_dump_file')]: 1 },
   ],
+  ['each pod has its own node', { ...placed('redis', 'ab'), ...placed('sentinel', 'abc') }],
+  ['enough pods are on other nodes', { ...placed('redis', 'aabc'), ...placed('sentinel', 'aabbc') }],
   ['a replica receives a snapshot', RECEIVING],
   ['writes were lost long ago', { [AT_LEAST]: 7, [AT_MOST]: 7, [UNREPLICATED]: 7, [reports('unknown-history')]: 1 }],
   ['a lease holds writes', { [lease('expired')]: 1, [lease('waived')]: 0 }],

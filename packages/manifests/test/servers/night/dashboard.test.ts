@@ -1,23 +1,14 @@
 import { channel } from 'node:diagnostics_channel'
 import { readFileSync } from 'node:fs'
-import { writeFile } from 'node:fs/promises'
-import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
-import { PrometheusExporter } from '@opentelemetry/exporter-prometheus'
-import { MeterProvider } from '@opentelemetry/sdk-metrics'
 import { expect, test } from 'vitest'
 import { Redis } from '../../../../client/dist/import.mjs'
-import { recordMetrics } from '../../../../client/dist/otel/index.js'
 import { until } from '../../../../e2e/src/base/wait.js'
 import type { ClusterNode } from '../../../../e2e/src/clusters/cluster.js'
 import { isPromotion } from '../../../../e2e/src/clusters/events.js'
-import { freePorts } from '../../../../e2e/src/clusters/local/ports.js'
 import { startLocal } from '../../../../e2e/src/clusters/local/start.js'
-import { EXPORTER, findProgram, type Served, serve, startExporters } from './served.js'
+import { type Labels, NO_MONITORING, startMonitoring } from './monitoring.js'
 
-const PROMETHEUS = findProgram('prometheus')
 const COMPONENT = new URL('../../../kustomize/components/metrics/', import.meta.url)
-const PAGE = new URL('../../../../client/docs/observability.md', import.meta.url)
 
 /** What the panels ask Prometheus for, with what Grafana puts in where a target is read each second. */
 const queries = (): readonly { readonly title: string; readonly query: string; readonly legend: string }[] => {
@@ -33,8 +24,6 @@ const queries = (): readonly { readonly title: string; readonly query: string; r
   )
 }
 
-type Labels = Readonly<Record<string, string>>
-
 /** What Grafana's legend calls a series. Without a format that is its labels: a name where there is one, else too long to read. */
 const nameIn = (legend: string, labels: Labels): string => {
   if (legend !== '__auto') return legend.replace(/{{(\w+)}}/g, (_, label) => labels[label] ?? '')
@@ -42,28 +31,8 @@ const nameIn = (legend: string, labels: Labels): string => {
   return Object.values(labels).join()
 }
 
-/** The configuration on the page about observability with these targets, and with the alerts. */
-const configuration = (program: string, exporters: readonly Served[]): string => {
-  const [, text = ''] = /```yaml\n(scrape_configs:[^`]*)```/.exec(readFileSync(PAGE, 'utf8')) ?? []
-  const targets = [[program], exporters.map(({ address }) => address)]
-  return `
-global: { scrape_interval: 1s, evaluation_interval: 1s }
-rule_files: [${fileURLToPath(new URL('alerts.yaml', COMPONENT))}]
-${text.replace(/targets: \[.*?\]/g, () => `targets: ${JSON.stringify(targets.shift())}, labels: { namespace: shop }`)}`
-}
-
-const startPrometheus = async (folder: string, program: string, exporters: readonly Served[]): Promise<Served> => {
-  const file = join(folder, 'prometheus.yaml')
-  await writeFile(file, configuration(program, exporters))
-  const [port = 0] = await freePorts('127.0.0.1', 1)
-  return serve(PROMETHEUS ?? '', port, [`--config.file=${file}`, `--storage.tsdb.path=${join(folder, 'figures')}`])
-}
-
-/** A program that writes, reads more keys than its cache can keep, and shows the metrics of its client. */
-const startProgram = async (sentinels: readonly ClusterNode[]) => {
-  const [port = 0] = await freePorts('127.0.0.1', 1)
-  const provider = new MeterProvider({ readers: [new PrometheusExporter({ host: '127.0.0.1', port })] })
-  const stop = recordMetrics(provider.getMeter('@switchmaster/client'))
+/** A program that writes, and reads more keys than its cache can keep. */
+const startProgram = (sentinels: readonly ClusterNode[]) => {
   const redis = new Redis({ sentinels: sentinels.map(({ host, port }) => ({ host, port })), cache: { maxEntries: 2 } })
   redis.on('error', () => {})
   const writes = setInterval(
@@ -75,32 +44,26 @@ const startProgram = async (sentinels: readonly ClusterNode[]) => {
     10,
   )
   return {
-    address: `127.0.0.1:${port}`,
     async [Symbol.asyncDispose]() {
       clearInterval(writes)
       await redis.close()
-      stop()
-      await provider.shutdown()
     },
   }
 }
 
-const ask = async <T>(prometheus: Served, path: string, query: Readonly<Record<string, string>> = {}): Promise<T> =>
-  (JSON.parse(await prometheus.text(`/api/v1/${path}?${new URLSearchParams(query)}`)) as { data: T }).data
-
 test('every panel of the dashboard shows figures of a failover, and a healthy cluster raises no alert', async (context) => {
-  if (!PROMETHEUS || !EXPORTER) return context.skip('prometheus or redis_exporter is not installed')
+  if (NO_MONITORING) return context.skip(NO_MONITORING)
   await using cluster = await startLocal({ replicas: 2, sentinels: 3 })
-  await using program = await startProgram(cluster.sentinels)
-  await using exporters = await startExporters(EXPORTER, [...cluster.nodes, ...cluster.sentinels])
+  await using monitoring = await startMonitoring(cluster, { namespace: 'shop' })
+  await using _program = startProgram(cluster.sentinels)
   const start = String(Date.now() / 1000)
-  await using prometheus = await startPrometheus(cluster.folder, program.address, exporters.served)
+  const { ask } = monitoring
 
   /** The series of a graph since the start. */
   const graph = async (query: string) => {
     const range = { query, start, end: String(Date.now() / 1000), step: '1' }
     type Graph = { result: { metric: Labels; values: [number, string][] }[] }
-    return (await ask<Graph>(prometheus, 'query_range', range)).result
+    return (await ask<Graph>('query_range', range)).result
   }
   /** Whether a graph would show anything but zeros. */
   const shown = async (query: string): Promise<true | undefined> => {
@@ -123,10 +86,10 @@ test('every panel of the dashboard shows figures of a failover, and a healthy cl
     expect(names, `the legend of "${title}" tells the series apart`).toEqual([...new Set(names)])
   }
   // What is offered above the panels.
-  expect(await ask(prometheus, 'label/namespace/values', { 'match[]': 'redis_up' })).toEqual(['shop'])
+  expect(await ask('label/namespace/values', { 'match[]': 'redis_up' })).toEqual(['shop'])
 
   const areQuiet = async () => {
-    const { groups } = await ask<{ groups: { rules: { health: string; state: string }[] }[] }>(prometheus, 'rules')
+    const { groups } = await ask<{ groups: { rules: { health: string; state: string }[] }[] }>('rules')
     const rules = groups.flatMap((group) => group.rules)
     expect(rules.length).toBeGreaterThan(5)
     return rules.every(({ health, state }) => health === 'ok' && state === 'inactive') || undefined
@@ -136,6 +99,7 @@ test('every panel of the dashboard shows figures of a failover, and a healthy cl
   // A planned failover loses nothing and needs no lease, so the test publishes these events itself.
   const report = { atLeast: 1, atMost: 3, unreplicated: 2, reason: 'replication-offset' }
   channel('switchmaster:writes-lost').publish({ masterName: cluster.masterName, ...report })
+  channel('switchmaster:writes-blocked').publish({ masterName: cluster.masterName, topologyId: 0, reason: 'lease' })
   channel('switchmaster:lease-expired').publish({ masterName: cluster.masterName })
   channel('switchmaster:lease-waived').publish({ masterName: cluster.masterName, tookMs: 15_000 })
   for (const { title, query } of queries().filter(isOfPartition))

@@ -45,7 +45,7 @@ export const serve = (
 }
 
 /** An exporter for each of these servers, as it runs beside one in a pod. `passwords` names the file that it reads them from. */
-export const startExporters = async <Server extends { readonly port: number }>(
+export const startExporters = async <Server extends { readonly host?: string; readonly port: number }>(
   exporter: string,
   servers: readonly Server[],
   passwords: (server: Server) => string = () => '',
@@ -53,7 +53,7 @@ export const startExporters = async <Server extends { readonly port: number }>(
   const ports = await freePorts('127.0.0.1', servers.length)
   const served = servers.map((server, index) =>
     serve(exporter, ports[index] ?? 0, [], {
-      REDIS_ADDR: `redis://127.0.0.1:${server.port}`,
+      REDIS_ADDR: `redis://${server.host ?? '127.0.0.1'}:${server.port}`,
       REDIS_PASSWORD_FILE: passwords(server),
     }),
   )
