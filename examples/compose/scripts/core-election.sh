@@ -7,13 +7,18 @@
 # A winner requests its failover within this time or not at all, and any other candidate waits a second longer for that.
 MANDATE_MS=2000
 
+# may_fail_over SENTINEL: no master has an empty name, so this only tests the permission.
+may_fail_over() {
+  case $(ask_sentinel "$1" SENTINEL FAILOVER '') in
+    NOPERM*) log_once 'WARNING: a tied election is not repeated, because the sentinel-user lacks +sentinel|failover'; return 1 ;;
+  esac
+}
+
 # retry_election SENTINEL: tries for as long as Sentinel's own election lasts by default. The caller defines current_epoch.
 retry_election() {
   local ballots previous='' settles_at=0 epoch verdict deadline
   # Votes without a failover would only postpone the voters' own next election.
-  case $(ask_sentinel "$1" SENTINEL FAILOVER '') in
-    NOPERM*) log 'WARNING: not repeating the election, because the sentinel-user lacks +sentinel|failover' && return ;;
-  esac
+  may_fail_over "$1" || return
   read_clock && deadline=$((REPLY + 10000))
   while is_before "$deadline"; do
     ASK_TIMEOUT=3 read_view "$1" || { sleep 1 && continue; }

@@ -100,6 +100,7 @@ save_role() { ASK_TIMEOUT=5 expect_ok "save the role of $1" ask_twice ask_member
 READ_SENTINEL='/^(ERR|NOPERM|NOAUTH) / { refusal = $0 } { field = line[NR - 1]; value[field] = line[NR] = $0 }'
 
 # vote_query [EPOCH CANDIDATE]: prints the command that returns a sentinel's latest vote as DOWN, LEADER and EPOCH. Epoch 0 casts no vote.
+# shellcheck disable=SC2120 # core-election.sh passes the arguments
 vote_query() { echo "SENTINEL IS-MASTER-DOWN-BY-ADDR ${old_master%:*} ${old_master##*:} ${1:-0} ${2:-none}"; }
 
 # read_view SENTINEL: fails if it does not reply, and otherwise sets:

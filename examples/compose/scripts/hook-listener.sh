@@ -9,6 +9,7 @@ set -u
 SCRIPTS=$(CDPATH='' cd "$(dirname "$0")" && pwd)
 LOG_NAME='hook listener'
 . "$SCRIPTS/core.sh"
+. "$SCRIPTS/core-election.sh"
 . "$SCRIPTS/host.sh"
 
 refuse() { log "ERROR: $1" >&2 && exit 2; }
@@ -53,6 +54,7 @@ list_masters() { awk 'tolower($1 " " $2) == "sentinel monitor" { gsub(/["\r]/, "
 # each new election makes those of the other masters ask again a second later.
 shorten_elections() {
   local reply timeout_ms=2000
+  may_fail_over "$host_address" || return
   case $(list_masters) in *"$NEWLINE"*) timeout_ms=4000 ;; esac
   reply=$(ASK_TIMEOUT=10 ask_sentinel "$host_address" SENTINEL DEBUG ELECTION-TIMEOUT "$timeout_ms")
   # Redis 6.2 has no SENTINEL DEBUG.

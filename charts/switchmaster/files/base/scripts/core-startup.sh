@@ -361,11 +361,11 @@ send_failover_request() {
 # find_objectors SENTINEL-NAME MASTER-ADDRESS: prints the sentinels that speak against a request to this one. Any of them can begin an
 # election, and a second leader would promote a second replica. A silent one must not delay the request for long.
 find_objectors() {
-  local name
+  local name field
   for name in $(sentinel_names); do
     [ "$name" != "$1" ] || continue
     ASK_TIMEOUT=0.3 ask_sentinel "$name" SENTINEL MASTER "$MASTER_NAME" |
-      { read -r REPLY && [ "$REPLY" = name ] && ! no_election_is_near "$2" && echo "$name"; } &
+      { read -r field && [ "$field" = name ] && ! no_election_is_near "$2" && echo "$name"; } &
   done
   ask_sentinel "$1" SENTINEL MASTER "$MASTER_NAME" | no_election_is_near "$2" || echo "$1"
 }
