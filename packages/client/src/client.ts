@@ -212,9 +212,12 @@ export class Client<M extends ReplyMapping = 'legacy'> extends IORedis<M> {
   }
 
   override disconnect(reconnect = false): void {
-    const { client = this, recovery, session } = insidesIfAny(this) ?? {}
+    const { client = this, delivery, recovery, session } = insidesIfAny(this) ?? {}
     if (reconnect && recovery?.reconnect()) return
-    if (!reconnect) session?.shutdown.disconnect()
+    if (!reconnect) {
+      delivery?.waits.closedByApplication()
+      session?.shutdown.disconnect()
+    }
     baseOf(client).disconnect.call(client, reconnect)
   }
 

@@ -1,5 +1,6 @@
 import type { Address } from '../base/address.js'
 import type { ClusterFacts, Hold, WaitFacts } from '../base/wait-reason.js'
+import { blockingMs } from '../commands/blocking.js'
 import type { Sendable } from '../ioredis/command.js'
 import type { Count } from '../replication/count.js'
 import { LEASE_EXPIRED } from '../replication/replica-counter.js'
@@ -13,6 +14,9 @@ import type { Retries } from './retry/retries.js'
 
 /** A master that lacks replicas is asked several times within this period, so a longer silence has another cause. */
 const SILENT_MS = 500
+
+/** A server checks the timeouts of blocking commands `hz` times a second, so at least once. */
+const UNBLOCK_MS = 1000
 
 const HOLDS: Readonly<Record<GateState['type'], Hold | undefined>> = {
   open: undefined,
@@ -55,6 +59,13 @@ const gateHold = ({ gate, connector }: WaitSources): Hold | undefined => {
   return hold === 'majority' && !connector.watch.isIsolated ? 'lease' : hold
 }
 
+/** Whether a blocking command at the head of the connection can still be the reason for the server's silence. */
+const mayStillBlock = ({ redis, connector: { watch, isForMaster }, outage }: WaitSources): boolean => {
+  const first = redis.queues.inFlight.peekFront()?.command
+  if (first === undefined || (isForMaster && watch.isMasterSuspected)) return false
+  return outage.silentMs < blockingMs(first) + watch.withLatency(UNBLOCK_MS)
+}
+
 /** Gathers the facts about a command or, without one, about the next write. `counted` is the shortage that `durable()` sees. */
 export const gatherWaitFacts = (sources: WaitSources, command?: Sendable, counted?: Count): WaitFacts => {
   const routed = command && routedReadFacts(command)
@@ -68,9 +79,11 @@ export const gatherWaitFacts = (sources: WaitSources, command?: Sendable, counte
   const { hold, refusal, shortage = counted, isConfirming } = policy.waitFacts?.() ?? {}
   const leaseHold = shortage?.reason === LEASE_EXPIRED ? 'lease' : undefined
   const isRefused = retries.isUnfinished || history?.refusals !== undefined
-  const isReplyDue = redis.queues.has('in-flight') && connection.blockedBy === undefined
+  const blockedBy = mayStillBlock(sources) ? connection.blockedBy : undefined
+  const isReplyDue = redis.queues.has('in-flight') && blockedBy === undefined
   return {
     ...connection,
+    blockedBy,
     hasEnded: redis.status === 'end',
     node: isForMaster ? watch.master : connector.target,
     cluster: clusterFacts(watch),

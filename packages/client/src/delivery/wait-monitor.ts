@@ -4,11 +4,12 @@ import { blocks } from '../commands/blocking.js'
 import { UNKNOWN_TABLE } from '../commands/command-table.js'
 import { specOf } from '../commands/spec.js'
 import type { Item, Sendable } from '../ioredis/command.js'
+import { definedSourceOf } from '../ioredis/scripts.js'
 import type { ReplicaCount } from '../options/once.js'
 import type { Count } from '../replication/count.js'
 import { transactionOf } from '../session/transactions.js'
 import { historyOf } from './history.js'
-import { describeRefusal } from './retry/refusal.js'
+import { deniesKey, describeRefusal, isServerWide } from './retry/refusal.js'
 import type { WaitingStats } from './tally.js'
 import { gatherWaitFacts, type WaitSources } from './wait-facts.js'
 import { type WaitPeriod, WriteOutage } from './write-outage.js'
@@ -33,6 +34,15 @@ const FORGET_MS = 60_000
 /** A sample looks at no more than this many commands of a queue. */
 const MAX_SCANNED = 1024
 
+/** An application can generate its scripts, so only this many refused ones are remembered. */
+const MAX_REFUSED = 256
+
+/** What all calls of one script, or of one other command, have in common. */
+const identityOf = (command: Sendable): string => {
+  const { runsScript, name } = specOf(command)
+  return runsScript ? (definedSourceOf(command)?.sha ?? String(command.args[0])) : name
+}
+
 /** The time from a write that has waited or failed to the next one that succeeds. */
 interface Stall extends WaitPeriod {
   readonly hasFailed: boolean
@@ -48,6 +58,7 @@ interface Evidence {
   /** A caller has got an error. */
   readonly hasFailed?: boolean
   readonly awaits?: ReplicaCount
+  readonly write?: Sendable
 }
 
 /**
@@ -55,9 +66,14 @@ interface Evidence {
  * commands, so that no command needs a timestamp or a timer.
  */
 export class WaitMonitor {
+  static readonly #refusedByOutage = new WeakMap<WriteOutage, Set<WaitMonitor>>()
   readonly #sources: WaitSources
   readonly #clock: Clock
   readonly #outage: WriteOutage
+  /** The clients of this master that have met a server-wide refusal, which a write of any client ends. */
+  readonly #refusedClients: Set<WaitMonitor>
+  /** The identities of the writes that were refused during the stall. */
+  readonly #refusedWrites = new Set<string>()
   #stopSampling: (() => void) | undefined
   /** The oldest write of the last sample, and when it was first seen. */
   #oldest: { readonly command: WeakRef<Sendable>; readonly since: number } | undefined
@@ -72,6 +88,8 @@ export class WaitMonitor {
     this.#sources = sources
     this.#clock = clock
     this.#outage = WriteOutage.of(sources.connector.watch)
+    this.#refusedClients = WaitMonitor.#refusedByOutage.get(this.#outage) ?? new Set()
+    WaitMonitor.#refusedByOutage.set(this.#outage, this.#refusedClients)
   }
 
   get stats(): WaitingStats | null {
@@ -113,6 +131,11 @@ export class WaitMonitor {
     this.#wasCutOff = !this.#sources.redis.isEnding
   }
 
+  /** Between two attempts to connect, ioredis ends the client without setting `isEnding`. */
+  closedByApplication(): void {
+    this.#wasCutOff = false
+  }
+
   ended(): void {
     this.#stopSampling?.()
     this.#stopSampling = this.#oldest = undefined
@@ -125,7 +148,7 @@ export class WaitMonitor {
     const ms = this.#sources.redis.options.commandTimeout ?? 0
     // A tight limit on a slow reply is no outage yet.
     const isUrgent = wait.reason !== 'reply' || ms >= REPORT_AFTER_MS
-    this.#waiting(wait, this.#clock.now() - ms, { isUrgent, hasFailed: true })
+    this.#waiting(wait, this.#clock.now() - ms, { isUrgent, hasFailed: true, write: command })
   }
 
   /** The server has replied with an error, and the caller gets it. */
@@ -139,6 +162,7 @@ export class WaitMonitor {
   /** A command is rejected, by this client or with the server's `refusal`. */
   failed(command: Sendable, refusal?: string): void {
     const [stall, last, now] = [this.#stall, this.#lastFailure, this.#clock.now()]
+    if (refusal && stall) this.#rememberRefused(command)
     // Thousands of commands can fail at once.
     if (stall?.hasFailed && last && now - last.at < SAMPLE_MS) return
     if (!this.#isWrite(command) || blocks(command)) return
@@ -149,7 +173,8 @@ export class WaitMonitor {
     // A master at its memory limit can refuse every other write, which must not flood the log.
     const isNew = last?.message !== wait.message || now - last.at >= FORGET_MS
     this.#lastFailure = { message: wait.message, at: now }
-    this.#waiting(wait, now, { isUrgent: isNew && (refusal ?? facts.connectError) !== undefined, hasFailed: true })
+    const isUrgent = isNew && (refusal ? !deniesKey(refusal) : facts.connectError !== undefined)
+    this.#waiting(wait, now, { isUrgent, hasFailed: true, write: command })
   }
 
   /** A command has reached the time limit of `durable` or `resend: 'once'`, so the wait is no longer only slow. */
@@ -168,9 +193,13 @@ export class WaitMonitor {
 
   /** A successful reply is about to reach its caller. */
   replied(command: Sendable, reply: unknown): void {
-    if (this.#stall === undefined || command.isSettled) return
+    if ((this.#stall === undefined && this.#refusedClients.size === 0) || command.isSettled) return
     const isEmpty = reply === null && (blocks(command) || transactionOf(command) !== undefined)
-    if (!isEmpty && this.#provesRecovery(command)) this.#succeeded()
+    if (isEmpty || !this.#isWrite(command)) return
+    if (this.#provesRecovery(command)) this.#succeeded()
+    // A client that has a write under way finds out for itself.
+    for (const other of this.#refusedClients)
+      if (other.#provesRecovery(command) && other.#oldestWrite() === undefined) other.#succeeded()
   }
 
   /** Too few replicas have confirmed a call of `durable()`. */
@@ -213,7 +242,7 @@ export class WaitMonitor {
     this.#stopSampling = undefined
     // A reply that was withheld reaches its caller without passing `replied()`.
     if (previous?.isResolved && historyOf(previous).isExamined && this.#provesRecovery(previous)) this.#succeeded()
-    if (this.#oldest && write && write === previous) this.#waiting(this.explain(write), this.#oldest.since)
+    if (this.#oldest && write && write === previous) this.#waiting(this.explain(write), this.#oldest.since, { write })
     else this.#oldest = write && { command: new WeakRef(write), since: now }
     if (this.#stall && (this.#isClosed || now - this.#stall.seenAt >= FORGET_MS)) this.#forget()
     this.#outage.review(now)
@@ -221,7 +250,7 @@ export class WaitMonitor {
     if (hasWork && !this.#isClosed) this.start()
   }
 
-  #waiting(wait: Wait, from: number, { isUrgent, awaits, ...evidence }: Evidence = {}): void {
+  #waiting(wait: Wait, from: number, { isUrgent, awaits, write, ...evidence }: Evidence = {}): void {
     if (this.#isClosed) return
     const now = this.#clock.now()
     const before = this.#stall
@@ -234,6 +263,9 @@ export class WaitMonitor {
       : LINGER_MS
     const period = { since, seenAt: now, expiresAt: now + lingerMs }
     this.#stall = { ...period, samples, wait, hasFailed, awaits: awaits ?? before?.awaits }
+    if (write && wait.reason === 'refusal') this.#rememberRefused(write)
+    if (wait.reason === 'refusal' && isServerWide(wait.message)) this.#refusedClients.add(this)
+    else this.#refusedClients.delete(this)
     this.start()
     // Once its obstacle has gone, every write waits for its reply for a moment.
     if (wait.reason === 'reply' && before && before.wait.reason !== 'reply') return
@@ -250,13 +282,26 @@ export class WaitMonitor {
     return !isUnconfirmed && isSlowConfirmation(gatherWaitFacts(this.#sources, this.#oldest?.command.deref()))
   }
 
+  #rememberRefused(write: Sendable): void {
+    const members = specOf(write).name === 'exec' ? transactionOf(write)?.commands : undefined
+    for (const each of members ?? [write])
+      if (this.#refusedWrites.size < MAX_REFUSED) this.#refusedWrites.add(identityOf(each))
+  }
+
+  #endStall(): void {
+    this.#stall = undefined
+    this.#refusedWrites.clear()
+    this.#refusedClients.delete(this)
+  }
+
   #succeeded(): void {
-    this.#stall = this.#oldest = undefined
+    this.#endStall()
+    this.#oldest = undefined
     this.#outage.succeeded(this, this.#clock.now())
   }
 
   #forget(): void {
-    this.#stall = undefined
+    this.#endStall()
     this.#outage.forget(this, this.#clock.now())
   }
 
@@ -281,11 +326,12 @@ export class WaitMonitor {
     return stall.wait.reason !== 'replicas' || (!specOf(command).publishes && cluster?.replicas.up !== 0)
   }
 
-  /** A full master still accepts DEL, PUBLISH and some scripts. A script therefore counts only once the refusals have stopped. */
-  #endsRefusal(command: Sendable, { wait, expiresAt }: Stall): boolean {
+  /** A full master still accepts DEL, PUBLISH and some scripts. A script therefore counts only if it has been refused. */
+  #endsRefusal(command: Sendable, { wait }: Stall): boolean {
     const { runsScript, publishes } = specOf(command)
     const needsMemory = this.#sources.connector.watch.facts.commands.needsMemory(command)
-    if (runsScript || needsMemory === undefined) return this.#clock.now() >= expiresAt
+    if (runsScript || needsMemory === undefined)
+      return deniesKey(wait.message) || this.#refusedWrites.has(identityOf(command))
     return wait.message.includes('OOM ') ? needsMemory : this.#hasWriteFlag(command) && !publishes
   }
 

@@ -56,13 +56,19 @@ const ABORTED_BECAUSE = /^EXECABORT Transaction discarded because of: /
 export const causeOf = (error: Error): Error =>
   ABORTED_BECAUSE.test(error.message) ? new Error(error.message.replace(ABORTED_BECAUSE, '')) : error
 
-/** These refusals reach the caller without a retry. NOPERM for a key or a channel is the application's own error. */
+/** These refusals reach the caller without a retry. NOPERM for a channel is the application's own error. */
 const NOT_RETRIED = /^(?:OOM command not allowed|MISCONF |BUSY \w+ is busy|NOAUTH |NOPERM .* to run the )/
+
+/** Whether a text has the error for a key outside the user's ACL patterns. Either the key or the patterns can be wrong. */
+export const deniesKey = (text: string): boolean => /\bNOPERM .* to access .*\bkeys?\b/.test(text)
+
+/** Whether a text has a refusal that does not depend on the user or the connection. */
+export const isServerWide = (text: string): boolean => /\b(?:OOM|MISCONF|BUSY) /.test(text)
 
 /** The first sentence of an error that is due to the server's state; `undefined` if the command itself is at fault. */
 export const describeRefusal = (error: Error): string | undefined => {
   if ('code' in error && error.code === 'MARKER_NOT_PERMITTED') return textOf(error.cause as Error)
   const cause = causeOf(error)
   const text = textOf(cause)
-  return NOT_RETRIED.test(text) || refusalOf(cause) ? text.split('. ', 1)[0] : undefined
+  return NOT_RETRIED.test(text) || deniesKey(text) || refusalOf(cause) ? text.split('. ', 1)[0] : undefined
 }

@@ -77,6 +77,7 @@ it.each(ROWS)(
 )
 
 const [FILL, FREE] = FAULTS.full
+const SCRIPT = `() => redis.eval("return redis.call('incr', KEYS[1])", 1, 'n')`
 
 it.each([
   ['an idle client has no outage', {}, 'await cluster.kill(master); await sleep(8000)', ''],
@@ -109,7 +110,7 @@ it.each([
   [
     'refused scripts are an outage, which a script ends',
     { durable: true },
-    `const script = () => redis.eval("return redis.call('incr', KEYS[1])", 1, 'n')
+    `const script = ${SCRIPT}
     ${FILL}; await write(2000, script); ${FREE}; await write(2000, script)`,
     'refusal clear resumed',
   ],
@@ -132,6 +133,65 @@ it.each([
     { retryStrategy: null },
     'await cluster.kill(master); await write(4000); note(redis.status); redis.disconnect(); await write(1000)',
     'connection end clear abandoned',
+  ],
+  [
+    'a write behind an overdue pop is blocked',
+    {},
+    "redis.blpop('list', 1); await sleep(100); await cluster.isolate(place, { from: master }); await write(7000)",
+    'reply',
+  ],
+  [
+    'a write behind an endless pop is blocked once a sentinel suspects the master',
+    {},
+    `await cluster.command(sentinels[0], 'SENTINEL', 'SET', name, 'down-after-milliseconds', 2000)
+    redis.blpop('list', 0); await sleep(100); await cluster.pause(master); await write(7000)`,
+    'reply',
+  ],
+  [
+    'a script that only reads does not end the refusal of rare writes',
+    {},
+    `${FILL}; await Promise.all([write(8000, undefined, 2000), write(8000, () => redis.eval('return 1', 0))])`,
+    'refusal clear refusal',
+  ],
+  [
+    'the first success of a refused script ends the state',
+    {},
+    `${FILL}; await write(6000, ${SCRIPT}, 3000); ${FREE}; await write(200, ${SCRIPT})`,
+    'refusal clear refusal clear resumed',
+  ],
+  [
+    'a write of another connection ends the refusal of a full master',
+    {},
+    `const other = place.run(() => redis.duplicate())
+    ${FILL}; await write(6000, undefined, 3000); ${FREE}; await write(200, () => other.incr('n'))`,
+    'refusal clear refusal clear resumed',
+  ],
+  [
+    'a write of another user does not end NOPERM',
+    {},
+    `const other = place.run(() => redis.duplicate({ username: 'app', password: 'secret' }))
+    ${FAULTS['forbidding writes'][0]}; await Promise.all([write(3000), write(3000, () => other.incr('n'))])`,
+    'refusal',
+  ],
+  [
+    'a key pattern that forbids every write is an outage',
+    { username: 'app', password: 'secret' },
+    "await command('ACL SETUSER app resetkeys ~a'); await write(3000); await write(200, () => redis.incr('a'))",
+    'refusal clear resumed',
+  ],
+  [
+    'one forbidden key among successful writes is no outage',
+    { username: 'app', password: 'secret' },
+    `await command('ACL SETUSER app resetkeys ~n')
+    await Promise.all([write(4000, () => redis.incr('other')), write(4000, ${SCRIPT})])`,
+    '',
+  ],
+  [
+    'closing between two attempts to connect ends the state',
+    {},
+    `redis.options.retryStrategy = () => 60_000
+    await cluster.kill(master); await write(3000); note(redis.status); redis.disconnect(); await write(2000)`,
+    'connection reconnecting clear abandoned',
   ],
 ])('%s', (_, client, body, expected) => {
   const seen = observe(client, body)
