@@ -82,12 +82,18 @@ groups:
         labels: { severity: warning }
         annotations: { summary: A sentinel is down or unreachable. }
       # The loss of the node would leave no master with a replica, or no majority of the sentinels. Prometheus has to set `node`.
+      # A release that runs on a single node is taken to be meant that way.
       - alert: RedisPodsShareNode
         expr: |
-          (count by (namespace, cluster, node) (redis_connected_slaves{node!=""}) > 1)
-          >= on (namespace, cluster) group_left () (count by (namespace, cluster) (redis_connected_slaves) - 1)
-          or (count by (namespace, cluster, node) (redis_sentinel_tilt{node!=""}) > 1)
-          >= on (namespace, cluster) group_left () (count by (namespace, cluster) (redis_sentinel_tilt) / 2)
+          (
+            (count by (namespace, cluster, node) (redis_connected_slaves{node!=""}) > 1)
+            >= on (namespace, cluster) group_left () (count by (namespace, cluster) (redis_connected_slaves) - 1)
+            or (count by (namespace, cluster, node) (redis_sentinel_tilt{node!=""}) > 1)
+            >= on (namespace, cluster) group_left () (count by (namespace, cluster) (redis_sentinel_tilt) / 2)
+          )
+          and on (namespace, cluster) count by (namespace, cluster) (
+            count by (namespace, cluster, node) (redis_connected_slaves or redis_sentinel_tilt)
+          ) > 1
         for: 10m
         labels: { severity: warning }
         annotations: { summary: One node runs so many of the pods that the cluster would not survive its loss. }
@@ -109,7 +115,7 @@ groups:
       # The applications export these metrics, with recordMetrics() of the client. The reason can change during an outage, and
       # as a label it would restart the 30 s.
       - alert: RedisWritesBlocked
-        expr: sum by (namespace, switchmaster_master_name) (switchmaster_writes_blocked) > 0
+        expr: sum without (switchmaster_reason) (switchmaster_writes_blocked) > 0
         for: 30s
         labels: { severity: critical }
         annotations: { summary: An application cannot write. Its log and the dashboard give the reason. }

@@ -34,7 +34,7 @@ export interface Fault {
   readonly isUnhealthy?: true
   /** The alerts that must fire, besides `RedisWritesBlocked` for a fault with `waitsFor`. */
   readonly alerts?: readonly string[]
-  /** The labels of Prometheus' targets. */
+  /** The labels that Prometheus gives to the data nodes. */
   readonly labels?: Readonly<Record<string, string>>
   readonly replicas?: number
   readonly minReplicas?: number
@@ -118,7 +118,7 @@ export const FAULTS = {
     alerts: ['RedisReplicaMissing', 'RedisSentinelMissing'],
     only: 'durable',
   },
-  'all servers share a machine, and a replica has priority 0': {
+  'the data nodes share a machine, and a replica has priority 0': {
     inject: ({ cluster, replicas }) =>
       cluster.command(replicas[0] as LocalNode, 'CONFIG', 'SET', 'replica-priority', 0),
     labels: { node: 'one' },

@@ -12,8 +12,8 @@ const RULES = join(BASE, '../components/metrics/alerts.yaml')
 const STEP_S = 10
 const HOUR_S = 3_600
 
-/** Series with their values; `'rising'` for a counter that grows, and `undefined` for one that is not there. */
-type Figures = Readonly<Record<string, number | 'rising' | undefined>>
+/** Series with their values; `'rising'` for a counter that grows, any other text in promtool's notation, and `undefined` for one that is not there. */
+type Figures = Readonly<Record<string, number | string | undefined>>
 
 const of = (pod: string, name: string, more = ''): string =>
   `redis_${name}{namespace="shop",cluster="orders",instance="${pod}"${more}}`
@@ -147,6 +147,14 @@ const NO_FAULTS: ReadonlyArray<readonly [when: string, figures: Figures]> = [
     { ...WAITING, [of('redis-2', 'master_link_up')]: 0, [of('redis-2', 'loading_dump_file')]: 1 },
   ],
   ['each pod has its own node', { ...placed('redis', 'ab'), ...placed('sentinel', 'abc') }],
+  ['the release has only one node', { ...placed('redis', 'aaa'), ...placed('sentinel', 'aaa') }],
+  [
+    'two processes are briefly blocked, one after the other',
+    {
+      'switchmaster_writes_blocked{instance="a"}': '0x86 1 1 0 0',
+      'switchmaster_writes_blocked{instance="b"}': '0x88 1 1',
+    },
+  ],
   ['enough pods are on other nodes', { ...placed('redis', 'aabc'), ...placed('sentinel', 'aabbc') }],
   ['a replica receives a snapshot', RECEIVING],
   ['writes were lost long ago', { [AT_LEAST]: 7, [AT_MOST]: 7, [UNREPLICATED]: 7, [reports('unknown-history')]: 1 }],
@@ -170,7 +178,9 @@ const expectFiring = async (context: TestContext, figures: Figures, firing: Reco
   const one = {
     interval: `${STEP_S}s`,
     input_series: Object.entries({ ...HEALTHY, ...figures }).flatMap(([series, value]) =>
-      value === undefined ? [] : [{ series, values: value === 'rising' ? '0+1x100' : `${value}+0x100` }],
+      value === undefined
+        ? []
+        : [{ series, values: typeof value === 'number' ? `${value}+0x100` : value.replace('rising', '0+1x100') }],
     ),
     promql_expr_test: Object.entries(firing).map(([second, alerts]) => ({
       expr: 'count by (alertname, severity) (ALERTS{alertstate="firing"})',

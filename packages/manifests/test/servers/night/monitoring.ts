@@ -29,16 +29,16 @@ const shortened = (rules: string): string =>
   rules.replace(/for: (\d+)([sm])/g, (_, count, unit) => `for: ${count * (unit === 'm' ? 6000 : 100)}ms`)
 
 /** The configuration on the page about observability, with these targets. */
-const configuration = async (targets: string[][], labels: Labels): Promise<string> => {
+const configuration = async (targets: object[][]): Promise<string> => {
   const [, text = ''] = /```yaml\n(scrape_configs:[^`]*)```/.exec(await readFile(PAGE, 'utf8')) ?? []
   return `
 global: { scrape_interval: 1s, evaluation_interval: 1s }
 rule_files: [alerts.yaml]
-${text.replace(/targets: \[.*?\]/g, () => `targets: ${JSON.stringify(targets.shift())}, labels: ${JSON.stringify(labels)}`)}`
+${text.replace(/\[\{ targets: .*\}\]/g, () => JSON.stringify(targets.shift()))}`
 }
 
 /** Starts a Prometheus with the shipped alerts, which scrapes the clients of this process and an exporter for each server. */
-export const startMonitoring = async (cluster: LocalCluster, labels: Labels = {}): Promise<Monitoring> => {
+export const startMonitoring = async (cluster: LocalCluster, nodeLabels: Labels = {}): Promise<Monitoring> => {
   await using stack = new AsyncDisposableStack()
   const servers = [...cluster.nodes, ...cluster.sentinels]
   const { served } = stack.use(await startExporters(EXPORTER ?? '', servers))
@@ -48,9 +48,13 @@ export const startMonitoring = async (cluster: LocalCluster, labels: Labels = {}
   stack.defer(recordMetrics(provider.getMeter('@switchmaster/client')))
 
   const path = (name: string): string => join(cluster.folder, name)
-  const targets = [[`127.0.0.1:${clientPort}`], served.map(({ address }) => address)]
+  const exporters = served.map(({ address }, i) => ({
+    targets: [address],
+    labels: i < cluster.nodes.length ? nodeLabels : {},
+  }))
+  const targets = [[{ targets: [`127.0.0.1:${clientPort}`] }], exporters]
   await writeFile(path('alerts.yaml'), shortened(await readFile(RULES, 'utf8')))
-  await writeFile(path('prometheus.yaml'), await configuration(targets, labels))
+  await writeFile(path('prometheus.yaml'), await configuration(targets))
   const args = [`--config.file=${path('prometheus.yaml')}`, `--storage.tsdb.path=${path('figures')}`]
   const prometheus = stack.use(serve(PROMETHEUS ?? '', port, args))
   const ask = async <T>(path: string, query: Labels = {}): Promise<T> =>
