@@ -2426,7 +2426,6 @@ reserved:
       - /config
       - /auth
       - /tls
-      - /etc/hosts
     extraEnvVars:
       - POD_NAME
       - POD_NAMESPACE
@@ -2464,7 +2463,6 @@ reserved:
       - /config
       - /auth
       - /tls
-      - /etc/hosts
     extraEnvVars:
       - POD_NAME
       - POD_NAMESPACE

@@ -183,7 +183,9 @@ spec:
             - { name: tls, mountPath: /tls, readOnly: true }
             {{- end }}
             {{- if or .Values.useHostnames .Values.tls.enabled }}
-            - { name: switchmaster-hosts, mountPath: /etc/hosts, subPath: hosts }
+            - name: switchmaster-hosts
+              mountPath: {{ contains "\"mountPath\":\"/etc/hosts\"" (toJson .Values.sentinel.extraVolumeMounts) | ternary "/unused-hosts" "/etc/hosts" }}
+              subPath: hosts
             {{- end }}
             - { name: data, mountPath: /data }
             - { name: run, mountPath: /run/switchmaster }
@@ -229,16 +231,16 @@ spec:
             {{- include "switchmaster.tlsSecret" . | nindent 12 }}
             optional: true
             defaultMode: 288
-        - { name: switchmaster-hosts, emptyDir: { sizeLimit: 1Mi } }
+        - { name: switchmaster-hosts, emptyDir: { medium: Memory, sizeLimit: 1Mi } }
         {{- end }}
         {{- if and (or .Values.useHostnames .Values.tls.enabled) (not .Values.tls.enabled) (not .Values.metrics.enabled) }}
-        - { name: switchmaster-hosts, emptyDir: { sizeLimit: 1Mi } }
+        - { name: switchmaster-hosts, emptyDir: { medium: Memory, sizeLimit: 1Mi } }
         {{- end }}
         {{- if .Values.metrics.enabled }}
         - { name: exporter, emptyDir: { medium: Memory, sizeLimit: 1Mi } }
         {{- end }}
         {{- if and (or .Values.useHostnames .Values.tls.enabled) (not .Values.tls.enabled) .Values.metrics.enabled }}
-        - { name: switchmaster-hosts, emptyDir: { sizeLimit: 1Mi } }
+        - { name: switchmaster-hosts, emptyDir: { medium: Memory, sizeLimit: 1Mi } }
         {{- end }}
         - { name: run, emptyDir: { medium: Memory, sizeLimit: 64Mi } }
         - name: scripts

@@ -37,9 +37,21 @@ const shareResources = (container: JsonObject | undefined, value: string): void 
   container[keyIf(isChanged, 'resources')] = block(`toYaml ${value}`)
 }
 
+export const HOSTS_FILE = '/etc/hosts'
+
+/** A hosts file that the values mount takes the place of the pod's own copy. */
+const yieldHostsMount = (mount: JsonObject | undefined, mounts: string): void => {
+  const isTaken = `contains ${JSON.stringify(`"mountPath":"${HOSTS_FILE}"`)} (toJson ${mounts})`
+  if (mount) mount.mountPath = template(`{{ ${isTaken} | ternary "/unused-hosts" "${HOSTS_FILE}" }}`)
+}
+
 const openServerPod = (spec: JsonObject, container: string, values: string): void => {
   const server = objectAt(spec, `containers/${container}`)
   extend(server, 'env', `${values}.extraEnvVars`)
+  yieldHostsMount(
+    objectAt(spec, `containers/${container}/volumeMounts/switchmaster-hosts`),
+    `${values}.extraVolumeMounts`,
+  )
   extend(server, 'volumeMounts', `${values}.extraVolumeMounts`)
   if (server) server.envFrom = optionalYaml(`include "switchmaster.envFrom" ${values}`)
   extend(objectAt(spec, 'containers/exporter'), 'env', '.Values.metrics.extraEnvVars')

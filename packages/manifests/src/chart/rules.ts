@@ -10,7 +10,7 @@ import { toYaml } from '../yaml.js'
 import { RENAMED, refusedByPath } from './bitnami-values.js'
 import { DIRECTIVES } from './directives.js'
 import { objectAt, valueAt } from './places.js'
-import { POD_GROUPS } from './pod-openings.js'
+import { HOSTS_FILE, POD_GROUPS } from './pod-openings.js'
 import type { SettledValue } from './settled-values.js'
 import { SWITCHES } from './switches.js'
 import { GENERATED } from './templates.js'
@@ -51,7 +51,9 @@ const reservedIn = (objects: readonly JsonObject[], set: string): JsonObject => 
     sidecars: containers,
     initContainers: containers,
     extraVolumes: ['data', ...fieldsOf(at('volumes'), 'name')],
-    extraVolumeMounts: fieldsOf(at(`containers/${set}/volumeMounts`), 'mountPath'),
+    extraVolumeMounts: fieldsOf(at(`containers/${set}/volumeMounts`), 'mountPath').filter(
+      (path) => path !== HOSTS_FILE,
+    ),
     extraEnvVars: fieldsOf(at(`containers/${set}/env`), 'name'),
   }
 }

@@ -22,4 +22,5 @@ spec:
             capabilities: { drop: [ALL] }
           volumeMounts: [{ name: switchmaster-hosts, mountPath: /copy }]
       volumes:
-        - { name: switchmaster-hosts, emptyDir: { sizeLimit: 1Mi } }
+        # The Cluster Autoscaler does not remove a node whose pods have a volume on its disk.
+        - { name: switchmaster-hosts, emptyDir: { medium: Memory, sizeLimit: 1Mi } }

@@ -111,6 +111,14 @@ describe.skipIf(helmMissing)("a user's scheduling rules", { timeout: 60_000 }, (
   })
 })
 
+it.skipIf(helmMissing).for([false, true])("a user's /etc/hosts stays, with useHostnames %s", async (useHostnames) => {
+  const own = { name: 'own', mountPath: '/etc/hosts', subPath: 'hosts' }
+  const replica = { extraVolumes: [{ name: 'own', configMap: { name: 'own' } }], extraVolumeMounts: [own] }
+  const { redis } = await scheduled({ useHostnames, replica })
+  const mounts = valueAt(redis, ['containers', 'redis', 'volumeMounts']) as (typeof own)[]
+  expect(mounts.filter(({ mountPath }) => mountPath === own.mountPath)).toEqual([own])
+})
+
 describe.skipIf(helmMissing)("a user's resources", { timeout: 60_000 }, () => {
   const limited = (cpu: string | number) => ({ resources: { limits: { cpu } } })
 
