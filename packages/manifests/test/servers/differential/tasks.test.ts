@@ -3,7 +3,7 @@ import { wantsAll } from '../../../../e2e/test/rounds.js'
 import { compare, controlFaults } from './compare.js'
 import { IS_REDIS_6 } from './deployment.js'
 import { canMount } from './files.js'
-import { runRow } from './run.js'
+import { type Row, runRow } from './run.js'
 import { copySources, type Sources } from './sources.js'
 import { TABLE } from './table.js'
 
@@ -26,8 +26,11 @@ const rows = TABLE.filter(({ isMain }) => isMain || wantsAll(process.env)).toSor
   (one, other) => (other.wait?.seconds ?? 0) - (one.wait?.seconds ?? 0),
 )
 
+// Slow data sleeps for each key, so busy neighbours make a snapshot take three times as long.
+const isConcurrent = ({ isMain, layout }: Row) => isMain || !layout?.slowData
+
 for (const row of rows)
-  test.concurrent(row.name, { timeout: 400_000 }, async ({ expect, skip }) => {
+  test(row.name, { concurrent: isConcurrent(row), timeout: 400_000 }, async ({ expect, skip }) => {
     if (process.platform !== 'linux') skip('needs Linux')
     if (row.needs && !HAS[row.needs]()) skip(`needs ${row.needs}`)
     const runs = await Promise.all([
