@@ -43,6 +43,10 @@ const identityOf = (command: Sendable): string => {
   return runsScript ? (definedSourceOf(command)?.sha ?? String(command.args[0])) : name
 }
 
+/** The commands that this one runs, if it is an EXEC. */
+const membersOf = (command: Sendable): readonly Sendable[] | undefined =>
+  specOf(command).name === 'exec' ? transactionOf(command)?.commands : undefined
+
 /** The time from a write that has waited or failed to the next one that succeeds. */
 interface Stall extends WaitPeriod {
   readonly hasFailed: boolean
@@ -78,7 +82,7 @@ export class WaitMonitor {
   /** The oldest write of the last sample, and when it was first seen. */
   #oldest: { readonly command: WeakRef<Sendable>; readonly since: number } | undefined
   #stall: Stall | undefined
-  #hasConnected = false
+  #firstConnectedAt: number | undefined
   /** Whether the last connection was closed without the application asking for that. */
   #wasCutOff = false
   #lastFailure: { readonly message: string; readonly at: number } | undefined
@@ -123,7 +127,7 @@ export class WaitMonitor {
   }
 
   connected(): void {
-    this.#hasConnected = true
+    this.#firstConnectedAt ??= this.#clock.now()
     this.start()
   }
 
@@ -148,7 +152,11 @@ export class WaitMonitor {
     const ms = this.#sources.redis.options.commandTimeout ?? 0
     // A tight limit on a slow reply is no outage yet.
     const isUrgent = wait.reason !== 'reply' || ms >= REPORT_AFTER_MS
-    this.#waiting(wait, this.#clock.now() - ms, { isUrgent, hasFailed: true, write: command })
+    const now = this.#clock.now()
+    const since = this.#stall?.since ?? now - ms
+    // A cache's tight limit also expires during a healthy first connection.
+    const isStarting = ms < REPORT_AFTER_MS && since < (this.#firstConnectedAt ?? now) && now - since < BLOCKED_AFTER_MS
+    this.#waiting(wait, now - ms, { isUrgent, write: command, ...(!isStarting && { hasFailed: true }) })
   }
 
   /** The server has replied with an error, and the caller gets it. */
@@ -278,13 +286,12 @@ export class WaitMonitor {
   #isOnlySlow({ reason }: Wait, isUnconfirmed: boolean): boolean {
     const { lastError, watch } = this.#sources.connector
     if (lastError || watch.isMasterSuspected) return false
-    if (reason === 'reply' || !this.#hasConnected) return true
+    if (reason === 'reply' || this.#firstConnectedAt === undefined) return true
     return !isUnconfirmed && isSlowConfirmation(gatherWaitFacts(this.#sources, this.#oldest?.command.deref()))
   }
 
   #rememberRefused(write: Sendable): void {
-    const members = specOf(write).name === 'exec' ? transactionOf(write)?.commands : undefined
-    for (const each of members ?? [write])
+    for (const each of membersOf(write) ?? [write])
       if (this.#refusedWrites.size < MAX_REFUSED) this.#refusedWrites.add(identityOf(each))
   }
 
@@ -337,7 +344,7 @@ export class WaitMonitor {
 
   #isWrite(command: Sendable): boolean {
     if (command.isOwn || !this.#sources.connector.isForMaster) return false
-    const members = specOf(command).name === 'exec' ? transactionOf(command)?.commands : undefined
+    const members = membersOf(command)
     return members ? members.some(this.#hasWriteFlag) : this.#hasWriteFlag(command)
   }
 
