@@ -38,7 +38,7 @@ ${text.replace(/\[\{ targets: .*\}\]/g, () => JSON.stringify(targets.shift()))}`
 }
 
 /** Starts a Prometheus with the shipped alerts, which scrapes the clients of this process and an exporter for each server. */
-export const startMonitoring = async (cluster: LocalCluster, nodeLabels: Labels = {}): Promise<Monitoring> => {
+export const startMonitoring = async (cluster: LocalCluster, { node, ...labels }: Labels = {}): Promise<Monitoring> => {
   await using stack = new AsyncDisposableStack()
   const servers = [...cluster.nodes, ...cluster.sentinels]
   const { served } = stack.use(await startExporters(EXPORTER ?? '', servers))
@@ -50,7 +50,8 @@ export const startMonitoring = async (cluster: LocalCluster, nodeLabels: Labels 
   const path = (name: string): string => join(cluster.folder, name)
   const exporters = served.map(({ address }, i) => ({
     targets: [address],
-    labels: i < cluster.nodes.length ? nodeLabels : {},
+    // A cluster with all its servers on one node raises no alert.
+    labels: i < cluster.nodes.length ? { ...labels, node } : labels,
   }))
   const targets = [[{ targets: [`127.0.0.1:${clientPort}`] }], exporters]
   await writeFile(path('alerts.yaml'), shortened(await readFile(RULES, 'utf8')))
