@@ -88,7 +88,7 @@ dispatch() {
     log "ERROR: the failover hook does not run, because the subscription at $host_address fails: $reason" >&4
 }
 
-# listen_once: fails if there was no subscription. It reads the file anew, because a password may have changed.
+# listen_once: fails if there was no subscription. It rereads the file, because a password may have changed.
 listen_once() (
   load_conf "$CONF"
   # Relative paths in the file start there.
