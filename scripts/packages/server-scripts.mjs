@@ -9,4 +9,4 @@ import {
 } from '../../packages/e2e/dist/clusters/local/server-scripts.js'
 
 await copyScripts(shippedScripts(), PACKED_SCRIPTS)
-await copyFile(shippedConfFile(), join(PACKED_SCRIPTS, 'redis.conf'))
+for (const name of ['redis.conf', 'sentinel.conf']) await copyFile(shippedConfFile(name), join(PACKED_SCRIPTS, name))

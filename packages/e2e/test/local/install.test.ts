@@ -141,7 +141,7 @@ describe('installed outside the checkout: from git, and from the tarballs with e
   }, 240_000)
 
   it('the packed harness runs its own copy of the server scripts', async () => {
-    const start = 'startLocal({ hooks: true, replicas: 0, sentinels: 1 })'
+    const start = 'startLocal({ recommended: true, replicas: 0, sentinels: 1 })'
     const code = `import('@switchmaster/e2e').then((e2e) => e2e.${start}).then((cluster) => cluster.close())`
     await expect(sh(`node -e "${code}"`, join(base, 'pnpm'))).resolves.toBe('')
   })

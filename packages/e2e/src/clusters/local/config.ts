@@ -75,6 +75,7 @@ const monitoring = (master: Address, { masterName, ...settings }: LocalSettings,
   `sentinel monitor ${masterName} ${master.host} ${master.port} ${settings.quorum}`,
   `sentinel down-after-milliseconds ${masterName} ${settings.downAfterMs}`,
   `sentinel failover-timeout ${masterName} ${settings.failoverTimeoutMs}`,
+  ...Object.entries(settings.monitorConfig).map(([name, value]) => `sentinel ${name} ${masterName} ${value}`),
   ...(settings.password === undefined ? [] : [`sentinel auth-pass ${masterName} ${quote(settings.password)}`]),
   ...(hook === undefined ? [] : [`sentinel notification-script ${masterName} ${quote(hook)}`]),
 ]

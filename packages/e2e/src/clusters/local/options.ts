@@ -3,10 +3,16 @@ import { checkChoice, type OptionNames, warnOfUnknownOptions } from '../../base/
 import { majorityOf } from '../master.js'
 import { findCliBeside, findRedisServer, isRedis6 } from './binary.js'
 import type { Resolver } from './network/resolver.js'
-import { shippedScripts } from './server-scripts.js'
+import { shippedConfig, shippedMonitorConfig, shippedScripts } from './server-scripts.js'
 
 /** Options for {@link startLocal}. */
 export interface LocalOptions {
+  /**
+   * Starts the recommended servers: the server scripts, and the settings of the shipped redis.conf and sentinel.conf,
+   * which include persistence and need a replica for every write. This replaces the defaults of `hooks`, `downAfterMs`
+   * and `failoverTimeoutMs`. Options and directives that you set still win. Default: `false`.
+   */
+  readonly recommended?: boolean
   /** Number of replicas, excluding the master. Default: 2. */
   readonly replicas?: number
   /** Number of sentinels. Default: 3. */
@@ -82,6 +88,8 @@ export interface LocalSettings {
   readonly tls: 'off' | 'server' | 'mutual'
   readonly config: Readonly<Record<string, string>>
   readonly sentinelConfig: Readonly<Record<string, string>>
+  /** Further Sentinel settings for each master, such as `{ 'parallel-syncs': '10' }`. */
+  readonly monitorConfig: Readonly<Record<string, string>>
   readonly redisServer: string
   /** Whether the server knows `bind-source-addr`. Redis 6.2 does not, and connects from the address it is bound to. */
   readonly hasSourceAddress: boolean
@@ -101,6 +109,7 @@ export const settingsOfMaster = (settings: LocalSettings, index: number): LocalS
   index === 0 ? settings : { ...settings, masterName: `${settings.masterName}-${index}` }
 
 const OPTION_NAMES: OptionNames<LocalOptions> = {
+  recommended: true,
   replicas: true,
   sentinels: true,
   downAfterMs: true,
@@ -126,12 +135,15 @@ const whole = (name: keyof LocalOptions, value: number, minimum: number): number
 
 const TLS = { false: 'off', true: 'server', mutual: 'mutual' } as const
 
-const resolveHooks = (hooks: boolean, redisServer: string): HookSettings | undefined => {
-  if (typeof hooks !== 'boolean') {
-    throw new HarnessError('OPTIONS_INVALID', `Expected hooks to be true or false, got ${JSON.stringify(hooks)}.`)
+const flag = (name: keyof LocalOptions, value: boolean): boolean => {
+  if (typeof value === 'boolean') return value
+  throw new HarnessError('OPTIONS_INVALID', `Expected ${name} to be true or false, got ${JSON.stringify(value)}.`)
+}
+
+const resolveHooks = (redisServer: string): HookSettings => {
+  if (process.platform !== 'linux') {
+    throw new HarnessError('OPTIONS_INVALID', 'The server scripts need Linux. Set hooks: false to run without them.')
   }
-  if (!hooks) return undefined
-  if (process.platform !== 'linux') throw new HarnessError('OPTIONS_INVALID', 'The hooks option needs Linux.')
   return { scripts: shippedScripts(), cli: findCliBeside(redisServer) }
 }
 
@@ -152,23 +164,27 @@ export const resolveLocalOptions = (options: LocalOptions, env: NodeJS.ProcessEn
     throw new HarnessError('OPTIONS_INVALID', `Expected network to be 'direct' or 'proxied', got '${network}'.`)
   }
   const redisServer = findRedisServer(options.redisServer, env)
+  const isRecommended = flag('recommended', options.recommended ?? false)
+  const shipped: Record<string, string> = isRecommended ? shippedMonitorConfig() : {}
+  const { 'down-after-milliseconds': downAfterMs, 'failover-timeout': failoverTimeoutMs, ...monitorConfig } = shipped
   return {
     host: '127.0.0.1',
     network,
     replicas: whole('replicas', options.replicas ?? 2, 0),
     sentinels,
-    downAfterMs: whole('downAfterMs', options.downAfterMs ?? 1500, 1),
+    downAfterMs: whole('downAfterMs', options.downAfterMs ?? Number(downAfterMs ?? 1500), 1),
     quorum: whole('quorum', options.quorum ?? majorityOf(sentinels), 1),
     masterName,
-    failoverTimeoutMs: whole('failoverTimeoutMs', options.failoverTimeoutMs ?? 180_000, 1),
+    failoverTimeoutMs: whole('failoverTimeoutMs', options.failoverTimeoutMs ?? Number(failoverTimeoutMs ?? 180_000), 1),
     password: options.password,
     sentinelPassword: options.sentinelPassword,
     tls: TLS[`${options.tls ?? false}`],
-    config: options.config ?? {},
+    config: { ...(isRecommended && shippedConfig()), ...options.config },
     sentinelConfig: options.sentinelConfig ?? {},
+    monitorConfig,
     redisServer,
     hasSourceAddress: network !== 'proxied' || !isRedis6(redisServer),
-    hooks: resolveHooks(options.hooks ?? false, redisServer),
+    hooks: flag('hooks', options.hooks ?? isRecommended) ? resolveHooks(redisServer) : undefined,
     fastStart: options.fastStart ?? true,
     startTimeoutMs: whole('startTimeoutMs', options.startTimeoutMs ?? 30_000, 1),
   }

@@ -9,7 +9,7 @@ export const SUPERVISOR = 'supervise.sh'
 
 const PACKAGE = fileURLToPath(new URL('../../..', import.meta.url))
 
-/** Packing the harness copies the scripts and the shipped redis.conf to this folder. */
+/** Packing the harness copies the scripts and the shipped conf files to this folder. */
 export const PACKED_SCRIPTS: string = join(PACKAGE, 'dist/server-scripts')
 
 const isCheckout = (): boolean => existsSync(join(PACKAGE, 'src'))
@@ -18,14 +18,19 @@ const isCheckout = (): boolean => existsSync(join(PACKAGE, 'src'))
 export const shippedScripts = (): string =>
   isCheckout() ? join(PACKAGE, '../manifests/kustomize/base/scripts') : PACKED_SCRIPTS
 
-export const shippedConfFile = (): string =>
-  join(isCheckout() ? join(PACKAGE, '../../examples/compose') : PACKED_SCRIPTS, 'redis.conf')
+export const shippedConfFile = (name: 'redis.conf' | 'sentinel.conf' = 'redis.conf'): string =>
+  join(isCheckout() ? join(PACKAGE, '../../examples/compose') : PACKED_SCRIPTS, name)
+
+const directivesIn = (file: string, line: RegExp): Record<string, string> =>
+  Object.fromEntries([...readFileSync(file, 'utf8').matchAll(line)].map(([, name, value]) => [name, value]))
 
 /** The directives of the shipped redis.conf. Of a repeated one, the last counts. */
 export const shippedConfig = (file: string = shippedConfFile()): Record<string, string> =>
-  Object.fromEntries(
-    [...readFileSync(file, 'utf8').matchAll(/^([a-z-]+) (.*)/gm)].map(([, name, value]) => [name, value]),
-  )
+  directivesIn(file, /^([a-z-]+) (.*)/gm)
+
+/** What the shipped sentinel.conf sets for its master, such as `{ 'parallel-syncs': '10' }`. */
+export const shippedMonitorConfig = (): Record<string, string> =>
+  directivesIn(shippedConfFile('sentinel.conf'), /^sentinel ([a-z-]+) mymaster (.*)/gm)
 
 /** The folder with a cluster's own copy of the scripts. */
 export const scriptsIn = (clusterFolder: string): string => join(clusterFolder, 'scripts')

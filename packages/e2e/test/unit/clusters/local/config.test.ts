@@ -1,7 +1,9 @@
+import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { dataConfig, quote, sentinelConfig } from '../../../../src/clusters/local/config.js'
 import { environmentOf } from '../../../../src/clusters/local/environment.js'
 import { type LocalOptions, type LocalSettings, resolveLocalOptions } from '../../../../src/clusters/local/options.js'
+import { shippedConfFile } from '../../../../src/clusters/local/server-scripts.js'
 
 const settings = (options: LocalOptions = {}): LocalSettings =>
   resolveLocalOptions({ redisServer: process.execPath, ...options }, {})
@@ -19,6 +21,7 @@ test.each<LocalOptions>([
   { replicas: -1 },
   { replicas: Number.NaN },
   { sentinels: 0 },
+  { recommended: 'false' as never },
   { downAfterMs: 0.5 },
   { masterName: 'two words' },
   { network: 'simulated' as 'proxied' },
@@ -59,6 +62,29 @@ test("the user's lines come last, so that they win", () => {
   )
   expect(config.indexOf('save 60 1')).toBeGreaterThan(config.indexOf('save ""'))
   expect(config).toContain('min-replicas-to-write 1')
+})
+
+test('the recommended servers have every shipped line, for each master', () => {
+  const shipped = (name: 'redis.conf' | 'sentinel.conf', masterName = ''): string[] =>
+    lines(readFileSync(shippedConfFile(name), 'utf8').replaceAll('mymaster', masterName)).filter((line) => /^[^#]/.test(line))
+  const recommended = settings({ recommended: true, hooks: false, masterName: 'cache' })
+  expect(dataConfig(here, master, recommended, undefined)).toContain(shipped('redis.conf').join('\n'))
+  expect(lines(sentinelConfig(here, [master, master], recommended, undefined))).toEqual(
+    expect.arrayContaining([...shipped('sentinel.conf', 'cache'), ...shipped('sentinel.conf', 'cache-1')]),
+  )
+})
+
+test('explicit options win over the recommended ones', () => {
+  const own = settings({
+    recommended: true,
+    hooks: false,
+    downAfterMs: 1200,
+    config: { appendonly: 'no' },
+    sentinelConfig: { 'sentinel parallel-syncs': 'mymaster 1' },
+  })
+  expect(own).toMatchObject({ hooks: undefined, downAfterMs: 1200, failoverTimeoutMs: 10_000 })
+  expect(own.config).toMatchObject({ appendonly: 'no', 'min-replicas-to-write': '1' })
+  expect(sentinelConfig(here, master, own, undefined)).toMatch(/parallel-syncs mymaster 1\n$/)
 })
 
 test('with TLS there is no port without it', () => {
