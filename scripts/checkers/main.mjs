@@ -44,13 +44,13 @@ try {
     tell(`kubeconform: Kubernetes ${release}`, ok ? [] : [output])
   }
 
-  const page = readFileSync(join(root, 'packages/manifests/docs/security.md'), 'utf8')
+  const page = readFileSync(join(root, 'scripts/checkers/README.md'), 'utf8')
   const answered = new Set(
     [...page.matchAll(/^\| (`.*?) \|/gm)].flatMap(([, cell]) => cell.match(/(?<=`)[\w-]+(?=`)/g)),
   )
   const found = new Set(files.flatMap((file) => findingsIn(file, env)))
-  tell('checkov and kube-score: every finding is explained in docs/security.md', [...found.difference(answered)])
-  tell('every finding in docs/security.md is still reported', [...answered.difference(found)])
+  tell('checkov and kube-score: every finding is explained in scripts/checkers/README.md', [...found.difference(answered)])
+  tell('every finding in scripts/checkers/README.md is still reported', [...answered.difference(found)])
 } finally {
   rmSync(folder, { recursive: true, force: true })
 }
