@@ -1,8 +1,8 @@
 // Writes a number every few milliseconds, and logs failover events, acknowledged writes and the highest latency.
 import { Redis } from '@switchmaster/client'
 
-// The environment of the pod is all the configuration.
-const redis = new Redis()
+// The addresses and passwords come from the environment of the pod.
+const redis = new Redis({ durable: true })
 redis.on('error', (error) => console.log(`error: ${error.message}`))
 
 const { topology } = redis

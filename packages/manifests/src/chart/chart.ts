@@ -16,7 +16,7 @@ import { variantsOf } from './variants.js'
 
 const README = `# Switchmaster
 
-Redis with Sentinel, whose master hands over before its pod stops.
+Redis with Sentinel, whose master switches over to a replica before its pod stops.
 
 \`\`\`sh
 helm install orders ./charts/switchmaster --set auth.existingSecret=redis-auth --set podAntiAffinityPreset=hard --wait
@@ -24,7 +24,7 @@ helm install orders ./charts/switchmaster --set auth.existingSecret=redis-auth -
 
 With fewer than three nodes, leave out \`podAntiAffinityPreset\`.
 The Secret needs the keys \`password\` and \`sentinel-password\`. See [values.yaml](values.yaml) and the
-[table of bitnami's values](BITNAMI.md).
+[table of bitnami's values](BITNAMI.md). In the repository, \`docs/kubernetes.md\` is the guide to a production installation.
 
 \`npm run chart\` generates this folder from \`packages/manifests\`; do not edit it.
 `

@@ -25,6 +25,6 @@ describe.each(literals.map((literal) => literal.split('=') as [string, string]))
   })
 
   it('is the value on the page of the settings', () => {
-    expect(read('docs/configuration.md').match(new RegExp(`^\\| \`${name}\` \\| \`?(\\w+)`, 'm'))?.[1]).toBe(value)
+    expect(read('../../docs/helm-values.md').match(new RegExp(`^\\| \`${name}\` \\| \`?(\\w+)`, 'm'))?.[1]).toBe(value)
   })
 })

@@ -18,8 +18,8 @@ const CODES = Object.keys({
 } satisfies Record<ManifestsErrorCode, true>)
 
 it('the page explains every code of an error, and none that there is not', () => {
-  const page = readFileSync(new URL('../../docs/installer.md', import.meta.url), 'utf8')
-  const [, section = ''] = page.split('\n## Errors\n')
+  const page = readFileSync(new URL('../../../../docs/helm-values.md', import.meta.url), 'utf8')
+  const [, section = ''] = page.split('\n## Installer errors\n')
   const [table = ''] = section.split('\n## ')
   expect([...table.matchAll(/^\| `([A-Z_]+)` \|/gm)].map(([, code]) => code).sort()).toEqual(CODES.sort())
 })

@@ -11,12 +11,12 @@ const REPOSITORY = fileURLToPath(new URL('../../../../../', import.meta.url))
 
 /** What the page has its reader type, but for the cluster itself, which is there. */
 const commandsOf = (page: string): readonly string[] => {
-  const [, walkthrough = ''] = /^## Walkthrough$(.*?)^## /ms.exec(page) ?? []
+  const [, walkthrough = ''] = /^## Try it on kind$(.*?)^## /ms.exec(page) ?? []
   return [...walkthrough.matchAll(/^(?:\$ )?((?:npm run|kind load|kubectl) .+)$/gm)].map(([, command = '']) => command)
 }
 
 test('the walkthrough of the manifests does word for word what it says', { timeout: 400_000 }, async () => {
-  const commands = commandsOf(await readFile(join(REPOSITORY, 'packages/manifests/README.md'), 'utf8'))
+  const commands = commandsOf(await readFile(join(REPOSITORY, 'docs/kubernetes.md'), 'utf8'))
   expect(commands.length).toBeGreaterThan(8)
   await using space = await openNamespace(openApi(inject('kubeconfig')), inject('kubeconfig'), { name: 'walkthrough' })
   await using folder = await mkdtempDisposable(join(tmpdir(), 'switchmaster-walkthrough-'))
