@@ -14,7 +14,8 @@ const begun = async (): Promise<string> => {
   if (process.env.ROUNDS !== 'all') return installed()
   const folder = await mkdtemp(join(tmpdir(), 'visitors-'))
   pack()
-  install(blockWith('docs/start.md', 'npm install').replace('mkdir visitors && cd visitors', ''), folder)
+  const lines = ['npm init', 'npm install'].map((part) => blockWith('docs/start.md', part)).join('')
+  install(lines.replace('mkdir visitors && cd visitors', ''), folder)
   return folder
 }
 

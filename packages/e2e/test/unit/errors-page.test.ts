@@ -23,7 +23,7 @@ const CODES = Object.keys({
 } satisfies Record<HarnessErrorCode, true>)
 
 it('the page explains every code of an error, and none that there is not', () => {
-  const page = readFileSync(new URL('../../docs/cluster.md', import.meta.url), 'utf8')
+  const page = readFileSync(new URL('../../../../docs/harness.md', import.meta.url), 'utf8')
   const [, section = ''] = page.split('\n## Errors\n')
   const [table = ''] = section.split('\n## ')
   expect([...table.matchAll(/^\| `([A-Z_]+)` \|/gm)].map(([, code]) => code).sort()).toEqual(CODES.sort())

@@ -126,7 +126,7 @@ describe('the example service, installed from the tarballs', { timeout: TIMEOUT_
     writeFileSync(join(cwd, 'unit.test.js'), blockWith(TESTING_PAGE, 'vi.mock'))
     expect(run('npm test -- shop.test unit.test', cwd)).toContain('2 passed')
     writeFileSync(join(cwd, 'redis.mjs'), blockWith(EXAMPLE_PAGE, "from 'ioredis'"))
-    expect(run('npm test -- shop.test', cwd, {}, 1)).toContain('ArrayContaining')
+    expect(run('npm test -- shop.test', cwd, {}, 1)).toMatch(/lost orders: .*ArrayContaining/)
   })
 
   it('is part of the packed harness, with its workflow', () => {
@@ -149,7 +149,7 @@ it("the READMEs' install lines survive a deployment and an upgrade within one ve
   )
   run(lines, project)
   renameSync(clone, `${clone}-gone`)
-  run(`cp -R ${project}/vendor ${project}/package*.json . && npm install`, colleague)
+  run(`cp -R ${project}/*.tgz ${project}/package*.json . && npm install`, colleague)
   const production = checkOut(project, 'npm ci --omit=dev')
   const upgradedIn = (cwd: string) => globSync('*/new', { cwd: join(cwd, 'node_modules/@switchmaster') }).sort()
   for (const cwd of [project, colleague]) expect(upgradedIn(cwd)).toEqual(['client/new', 'e2e/new'])
