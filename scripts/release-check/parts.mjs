@@ -1,4 +1,4 @@
-// The parts of the release check. Each suite runs with default and durable clients, on plain servers and with the server scripts.
+// The parts of the release check. Each suite can run with default and durable clients, on plain servers and with the server scripts.
 import { availableParallelism } from 'node:os'
 
 export const REPORT_FOLDER = 'release-report'
@@ -9,6 +9,9 @@ export const MIN_SEED = 40_000_000
 /** Each part has its own seeds, so that it repeats alone as it ran in the whole check. */
 const SEEDS_PER_PART = 10_000
 
+/** A schedule in real time mostly waits for the servers' timers, so five fit on two cores. A simulated one never waits. */
+const REAL_TIME_JOBS = Math.max(5, availableParallelism())
+
 const field =
   (network) =>
   ({ isDurable, seed, report }) => [
@@ -17,13 +20,13 @@ const field =
     ),
   ]
 
-const explore = ({ isDurable, seeds, report }, count) => {
+const explore = ({ isDurable, seeds, report }, count, jobs = REAL_TIME_JOBS) => {
   const command = (times, ...flags) => [
     'e2e',
     'explore',
     ...seeds(times),
     '--jobs',
-    String(availableParallelism()),
+    String(jobs),
     '--report',
     report,
     ...flags,
@@ -57,7 +60,7 @@ const SUITES = {
   'field-distant': field('distant'),
   neighbours: ({ isDurable }) => [['neighbours', ...(isDurable ? ['--durable'] : [])]],
   simulation: (part) =>
-    [...explore(part, 500), ...differential(part, 100)].map((command) => [...command, '--simulate']),
+    [...explore(part, 500, availableParallelism()), ...differential(part, 100)].map((command) => [...command, '--simulate']),
   'slow-data': (part) => explore(part, part.hasScripts ? 24 : 8).map((command) => [...command, '--slow-data']),
 }
 
@@ -66,6 +69,26 @@ const PARTS = Object.keys(SUITES).flatMap((suite) =>
     ['plain', 'scripts'].map((servers) => ({ name: `${suite}-${client}-${servers}`, suite, client, servers })),
   ),
 )
+
+/**
+ * A release has two hours on two cores, and leaves the other parts to the nightly run. Two combinations come first: the default client
+ * on plain servers, which has the least protection, and the durable client with the scripts, which the manual recommends.
+ */
+export const RELEASE_PREFIXES = [
+  'explorer',
+  'differential-default',
+  'differential-durable-scripts',
+  'field-near-durable-scripts',
+  'field-distant-default-plain',
+  // This part also has a failover with the hook.
+  'neighbours-default-plain',
+  'neighbours-durable-scripts',
+  'simulation-default-plain',
+  'simulation-durable-scripts',
+  // Slow data mainly tests the scripts' waits.
+  'slow-data-default-scripts',
+  'slow-data-durable-scripts',
+]
 
 /**
  * Returns the parts whose names begin with one of `prefixes`, or all without any.

@@ -13,11 +13,18 @@ it('the nightly workflow runs every part of the release check', () => {
   const names = ['suite', 'client', 'servers']
     .map(valuesOf)
     .reduce((heads, tails) => heads.flatMap((head) => tails.map((tail) => `${head}-${tail}`)))
-  expect(names).toEqual(namesOf([]))
+  expect(names).toEqual(namesOf(['--all']))
+})
+
+it('a release runs fewer parts, with every suite and both clients', () => {
+  const kindsOf = (args, ignored) => new Set(namesOf(args).map((name) => name.replaceAll(ignored, '')))
+  expect(namesOf([])).toHaveLength(15)
+  for (const ignored of [/-(default|durable)-.*/g, /-(near|distant|plain|scripts)/g])
+    expect(kindsOf([], ignored)).toEqual(kindsOf(['--all'], ignored))
 })
 
 it("a part's commands have the client and the servers of its name", () => {
-  for (const { name, commands } of readOptions([]).parts) {
+  for (const { name, commands } of readOptions(['--all']).parts) {
     for (const line of commands.map((command) => commandLine(command).replace(name, ''))) {
       expect(/durable|faults/.test(line), line).toBe(name.includes('durable'))
       expect(line.includes('--hooks'), line).toBe(name.endsWith('scripts'))
@@ -42,6 +49,7 @@ it('each check has new seeds, and --seed repeats a part alone', () => {
 
 it.each([
   ['explorer feld', /No part begins with 'feld'/],
+  ['--all field', /either --all or the names/],
   ['--seed 17', /--seed to be a whole number/],
   ['--scale 0.5', /--scale to be a whole number/],
   ['--seeds 1', /Unknown option/],
