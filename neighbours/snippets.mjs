@@ -4,16 +4,16 @@ import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import { startLocal } from '../packages/e2e/dist/index.js'
 
-const page = new URL('../packages/client/docs/integrations.md', import.meta.url)
+const page = new URL('../docs/recipes.md', import.meta.url)
 const folder = new URL('.snippets/', import.meta.url)
 
-/** Runs every program on the page about neighbours as it stands there, and returns whether all of them work. */
+/** Runs every JavaScript block of the recipes unchanged, and returns whether all of them work. */
 export async function trySnippets() {
-  const programs = [...readFileSync(page, 'utf8').matchAll(/^## (.*?)\n[\s\S]*?```js\n([\s\S]*?)```/gm)]
+  const programs = [...readFileSync(page, 'utf8').matchAll(/^#+ ([^\n]*)\n(?:(?!^#).)*?```js\n(.*?)```/gms)]
   mkdirSync(folder, { recursive: true })
-  const cluster = await startLocal({ replicas: 0, sentinels: 1 })
+  const cluster = await startLocal({ replicas: 1, sentinels: 1 })
   const env = { ...process.env, ...cluster.env }
-  let work = true
+  let work = programs.length > 0
   try {
     for (const [, title, code] of programs) {
       const file = new URL('program.mjs', folder)

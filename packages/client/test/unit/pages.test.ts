@@ -13,7 +13,7 @@ import type { SwitchmasterOptions } from '../../src/options/types.js'
 
 type Every<T> = Record<keyof T, unknown>
 
-const page = (name: string): string => readFileSync(new URL(`../../docs/${name}.md`, import.meta.url), 'utf8')
+const page = (name: string): string => readFileSync(new URL(`../../../../docs/${name}.md`, import.meta.url), 'utf8')
 
 // Does not compile while a code is missing here.
 const CODES = Object.keys({
@@ -55,24 +55,24 @@ describe('the page of errors', () => {
   const text = page('errors')
 
   it.each(CODES)('has a heading for %s', (code) => {
-    expect(text).toContain(`\n## ${code}\n`)
+    expect(text).toContain(`\n### ${code}\n`)
   })
 
   it.each(CODES)('says whether %s is retryable', (code) => {
-    const [, section = ''] = text.split(`\n## ${code}\n`)
-    const [own = ''] = section.split('\n## ')
+    const [, section = ''] = text.split(`\n### ${code}\n`)
+    const [own = ''] = section.split('\n##')
     expect(/(?<!Not )`retryable`/.test(own)).toBe(new SwitchmasterError(code as ErrorCode, '').retryable)
   })
 
   it('has no heading for a code that does not exist', () => {
-    const headings = [...text.matchAll(/^## ([A-Z_]+)$/gm)].map(([, code]) => code)
+    const headings = [...text.matchAll(/^#+ ([A-Z_]+)$/gm)].map(([, code]) => code)
     // The error of commandTimeout is no SwitchmasterError.
     expect(headings.filter((code) => code !== commandTimedOut('unknown').code)).toEqual(CODES)
   })
 })
 
 describe('the table of client options', () => {
-  const [, table = ''] = /^## Options$(.*?)^## /ms.exec(page('configuration')) ?? []
+  const [, table = ''] = /^## Options$(.*?)^## /ms.exec(page('options')) ?? []
   const rows = [...table.matchAll(/^\| `([\w.]+)` \| `?(.*?)`? \|/gm)]
   const documented = Object.fromEntries(rows.map(([, name, value]) => [name, value]))
 

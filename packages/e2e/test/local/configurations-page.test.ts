@@ -10,7 +10,7 @@ import { type LocalCluster, startLocal } from '../../src/index.js'
 import { ROOT } from './installed.js'
 import { blockWith } from './typed.js'
 
-const PAGE = 'docs/configurations.md'
+const PAGE = 'docs/recipes.md'
 const [HELM = 'helm'] = process.env.SWITCHMASTER_HELMS?.split(delimiter) ?? []
 const helmMissing = spawnSync(HELM, ['version']).status !== 0
 vi.setConfig({ maxConcurrency: 6 })

@@ -105,7 +105,7 @@ const table = [
 ].join('\n')
 
 it('the documentation has this table', () => {
-  const file = fileURLToPath(new URL('../../../docs/retries-reference.md', import.meta.url))
+  const file = fileURLToPath(new URL('../../../src/delivery/README.md', import.meta.url))
   expect(readFileSync(file, 'utf8')).toContain(table)
 })
 

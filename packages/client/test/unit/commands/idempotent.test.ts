@@ -70,7 +70,7 @@ it('each entry says why', () => {
 })
 
 it('the documentation has every entry, and no other', () => {
-  const text = readFileSync(new URL('../../../docs/retries-reference.md', import.meta.url), 'utf8')
+  const text = readFileSync(new URL('../../../src/delivery/README.md', import.meta.url), 'utf8')
   const rows = Object.entries(IDEMPOTENT).map(([name, { why, unless, only }]) => {
     const limits = [
       only && `only ${only.map((word) => word.toUpperCase()).join(', ')}`,

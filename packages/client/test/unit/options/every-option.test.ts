@@ -19,7 +19,7 @@ const OURS = [
 ]
 
 it('the page for those who come from ioredis names each of its options', () => {
-  const page = readFileSync(new URL('../../../docs/migration.md', import.meta.url), 'utf8')
+  const page = readFileSync(new URL('../../../../../docs/from-ioredis.md', import.meta.url), 'utf8')
   const [, options = ''] = /^## ioredis options$(.*?)^## /ms.exec(page) ?? []
   const missing = Object.keys(KIND_OF_OPTION).filter((name) => !OURS.includes(name) && !options.includes(`\`${name}\``))
   expect(missing).toEqual([])

@@ -112,7 +112,7 @@ it('reads 30.000 as thirty thousand, and says so', () => {
 })
 
 it('names its variables by the rule and the examples of the configuration page', () => {
-  const page = readFileSync(new URL('../../../docs/configuration.md', import.meta.url), 'utf8')
+  const page = readFileSync(new URL('../../../../../docs/options.md', import.meta.url), 'utf8')
   const examples = [...page.matchAll(/^\| `([\w.]+)`.* \| `(SWITCHMASTER_\w+)` \|$/gm)]
   expect(examples.length).toBeGreaterThan(3)
   const letters = (text: string) => text.replace(/[._]/g, '').toUpperCase()
