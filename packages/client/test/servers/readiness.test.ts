@@ -8,7 +8,7 @@ import { errorsOf, optionsFor, reached, told } from './support.js'
 
 /** The example of the page, with a clock that the test moves. */
 const exampleFor = (redis: Redis, performance: { now(): number }): (() => Promise<boolean>) => {
-  const code = stripTypeScriptTypes(blockWith('packages/client/docs/observability.md', 'isReady'))
+  const code = stripTypeScriptTypes(blockWith('docs/production-checklist.md', 'isReady'))
   return new Function('redis', 'performance', `${code.replace('export ', '')}; return isReady`)(redis, performance)
 }
 

@@ -1,22 +1,13 @@
-import { mkdirSync, readFileSync } from 'node:fs'
-import { createRequire } from 'node:module'
+import { mkdirSync } from 'node:fs'
 import { connect, type Socket } from 'node:net'
-import { dirname, join } from 'node:path'
+import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { until } from '../../../../e2e/src/base/wait.js'
 import { type LocalCluster, type LocalNode, startLocal } from '../../../../e2e/src/index.js'
+import { rulesOf } from '../credentials/acl-page.js'
 import { diagnosis, switchmaster } from './switchmaster.js'
 
 const HEALTHY = { appendonly: 'yes', 'min-replicas-to-write': '1' }
-
-const client = dirname(createRequire(import.meta.url).resolve('@switchmaster/client/package.json'))
-
-/** The rules that the page of rights has for a user. */
-const rulesOf = (user: string): string[] => {
-  const page = readFileSync(join(client, 'docs', 'acl.md'), 'utf8')
-  const line = page.split('\n').find((text) => text.startsWith(`ACL SETUSER ${user} `))
-  return line?.split(' ').slice(3) ?? []
-}
 
 const infoOf = async (redis: LocalCluster, node: LocalNode, name: string): Promise<string> =>
   new RegExp(`^${name}:(.*?)\\r?$`, 'm').exec(String(await redis.command(node, 'INFO')))?.[1] ?? ''

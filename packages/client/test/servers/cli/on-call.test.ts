@@ -7,7 +7,7 @@ import { isPromotion, type LocalCluster, type LocalNode, published, startLocal }
 import { blockWith, typed } from '../../../../e2e/test/local/typed.js'
 import { diagnosis } from './switchmaster.js'
 
-const PAGE = 'docs/troubleshooting.md'
+const PAGE = 'docs/runbook.md'
 
 const block = (part: string): string => blockWith(PAGE, part)
 
@@ -60,7 +60,7 @@ it('who follows the page at night finds the cause, and has the service back', as
 
     expect(shell(auth, block('SENTINEL FAILOVER'))).toMatchObject({ status: 0, stdout: 'OK\n' })
     await redis.waitHealthy({ timeoutMs: 60_000 })
-    expect(shell(address, block('switchover --dry-run'))).toMatchObject({ status: 0 })
+    expect(shell(address, blockWith('docs/maintenance.md', 'switchover --dry-run'))).toMatchObject({ status: 0 })
     await redis.waitHealthy({ timeoutMs: 60_000 })
     expect(shell(address, block('status --check &&'))).toMatchObject({ status: 0, stderr: '' })
   } finally {
@@ -72,7 +72,7 @@ it('who follows the page at night finds the cause, and has the service back', as
 const causesOf = (error: string): readonly string[] => {
   const page = readFileSync(new URL(`../../../../../${PAGE}`, import.meta.url), 'utf8')
   const row = page.split('\n').find((line) => line.startsWith(`| \`${error}`)) ?? ''
-  return [...row.matchAll(/\[`([\w-]+)`\]\([^)]*doctor\.md#/g)].map(([, code = '']) => code)
+  return [...row.matchAll(/\[`([\w-]+)`\]\([^)]*command-line\.md#/g)].map(([, code = '']) => code)
 }
 
 const BREAKING: Readonly<Record<string, (redis: LocalCluster) => Promise<unknown>>> = {

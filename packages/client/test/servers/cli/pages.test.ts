@@ -64,7 +64,7 @@ describe('what the pages have a reader type', () => {
   })
 
   it.each(
-    sessionIn('packages/client/docs/command-line.md', 'switchmaster master').filter(
+    sessionIn('docs/command-line.md', 'switchmaster master').filter(
       ({ command }) => !ENDLESS.test(command),
     ),
   )('$command', ({ command, printed }) => {

@@ -7,8 +7,8 @@ import { MAIN, switchmaster } from './switchmaster.js'
 
 const at = ({ host, port }: LocalNode): string => `${host}:${port}`
 
-const page = readFileSync(new URL('../../../docs/switchover.md', import.meta.url), 'utf8')
-const section = page.split(/^## /m).find((text) => text.startsWith('JSON output')) ?? ''
+const page = readFileSync(new URL('../../../../../docs/command-line.md', import.meta.url), 'utf8')
+const section = page.split(/^#+ /m).find((text) => text.startsWith('JSON output')) ?? ''
 const FIELDS = section.match(/^\| `.*?\|/gm)?.flatMap((cell) => cell.match(/\w+/g) ?? [])
 
 it('switchover --json prints the documented fields for every result, and watch agrees with it', async () => {

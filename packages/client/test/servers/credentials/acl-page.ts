@@ -1,10 +1,6 @@
 import { readFileSync } from 'node:fs'
-import { createRequire } from 'node:module'
-import { dirname, join } from 'node:path'
 
-const client = dirname(createRequire(import.meta.url).resolve('@switchmaster/client/package.json'))
-
-export const page = readFileSync(join(client, 'docs', 'acl.md'), 'utf8')
+export const page = readFileSync(new URL('../../../../../docs/security.md', import.meta.url), 'utf8')
 
 /** The rules that the page has for a user. */
 export const rulesOf = (user: string): string[] => {

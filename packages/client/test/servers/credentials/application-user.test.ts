@@ -1,11 +1,9 @@
-import { readFileSync } from 'node:fs'
 import { createPool, type Options, Redis } from '@switchmaster/client'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { until } from '../../../../e2e/src/base/wait.js'
 import { type LocalCluster, startLocal } from '../../../../e2e/src/index.js'
-import { ROOT } from '../../../../e2e/test/local/installed.js'
 import { errorsOf, next, optionsFor, reached, told } from '../support.js'
-import { rulesOf } from './acl-page.js'
+import { page, rulesOf } from './acl-page.js'
 
 let cluster: LocalCluster
 let isRedis6: boolean
@@ -113,7 +111,6 @@ it('a user with a marker prefix of its own keeps its replies from other users', 
   await expect(billing.zrange(marker, 0, -1)).rejects.toThrow(/NOPERM/)
 })
 
-it("the manifests' page defines the same user", () => {
-  const page = readFileSync(`${ROOT}/packages/manifests/docs/configuration.md`, 'utf8')
+it('the line for redis.conf defines the same user', () => {
   expect(/^user shop on #HASH (.*)$/m.exec(page)?.[1]?.split(' ')).toEqual(rulesOf('program').slice(2))
 })

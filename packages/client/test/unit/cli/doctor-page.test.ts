@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import type { Severity } from '../../../src/cli/doctor/check.js'
 import { CHECKS, SUGGESTIONS } from '../../../src/cli/doctor/checks.js'
 
-const PAGE = '../../../docs/doctor.md'
+const PAGE = '../../../../../docs/command-line.md'
 const GENERATED = '<!-- doctor-page.test.ts generates the rest of this page. -->\n'
 
 const HEADINGS: Readonly<Record<Severity, string>> = {
@@ -21,7 +21,7 @@ const section = ([severity, heading]: [string, string]): string => {
   return `### ${heading}\n\n| Code | Trigger |\n|---|---|\n${rows.sort().join('')}`
 }
 
-it('docs/doctor.md is what the code says; vitest --update writes it', async () => {
+it('the findings in docs/command-line.md are what the code says; vitest --update writes them', async () => {
   const [guide] = readFileSync(new URL(PAGE, import.meta.url), 'utf8').split(GENERATED)
   await expect([guide + GENERATED, ...Object.entries(HEADINGS).map(section)].join('\n')).toMatchFileSnapshot(PAGE)
 })

@@ -10,7 +10,7 @@ import { EXPORTER, findProgram, serve, startExporters } from './served.js'
 
 const PROMETHEUS = findProgram('prometheus')
 const RULES = new URL('../../../kustomize/components/metrics/alerts.yaml', import.meta.url)
-const PAGE = new URL('../../../../client/docs/observability.md', import.meta.url)
+const PAGE = new URL('../../../../../docs/monitoring.md', import.meta.url)
 
 /** The reason to skip a test that needs Prometheus, if there is one. */
 export const NO_MONITORING = PROMETHEUS && EXPORTER ? undefined : 'prometheus or redis_exporter is not installed'
@@ -28,7 +28,7 @@ export interface Monitoring extends AsyncDisposable {
 const shortened = (rules: string): string =>
   rules.replace(/for: (\d+)([sm])/g, (_, count, unit) => `for: ${count * (unit === 'm' ? 6000 : 100)}ms`)
 
-/** The configuration on the page about observability, with these targets. */
+/** The configuration on the page about monitoring, with these targets. */
 const configuration = async (targets: object[][]): Promise<string> => {
   const [, text = ''] = /```yaml\n(scrape_configs:[^`]*)```/.exec(await readFile(PAGE, 'utf8')) ?? []
   return `
