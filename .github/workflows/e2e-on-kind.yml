@@ -1,4 +1,4 @@
-# For other repositories: see packages/e2e/docs/in-a-workflow.md.
+# For other repositories: see docs/harness.md#github-actions.
 name: e2e on kind
 
 on:

@@ -1,4 +1,4 @@
-# A master, two replicas and three sentinels on one machine. docs/without-kubernetes.md explains how to use them.
+# A master, two replicas and three sentinels on one machine. docs/three-machines.md explains how to use them.
 name: redis
 
 x-server: &server

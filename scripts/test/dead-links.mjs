@@ -6,7 +6,7 @@ const proseOf = (file) => readFileSync(file, 'utf8').replace(/^(```+).*?^\1$/gms
 const textOf = (heading) => heading.replace(/\[([^\]]*)\]\([^)]*\)/g, '$1').replace(/[`*]/g, '')
 const anchorsOf = (file) => [...proseOf(file).matchAll(/^#+ (.+)$/gm)].map(([, heading]) => anchorOf(textOf(heading)))
 
-const leadsSomewhere = (folder, page, href) => {
+export const leadsSomewhere = (folder, page, href) => {
   const [path, anchor] = href.split('#')
   const target = path === '' ? page : join(dirname(page), path)
   if (target.startsWith('..')) return false

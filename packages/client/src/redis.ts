@@ -125,7 +125,7 @@ export class Redis<M extends ReplyMapping = 'legacy'> extends Client<M> {
    * Promotes a replica while the master pauses the writes of all clients, so that no acknowledged write is lost if the
    * result's `sealed` is `true`. Once the replica has caught up, the sentinels promote it. The old master becomes a
    * replica and rejects the paused writes with READONLY, without executing them. Reads continue. Requires additional
-   * ACL permissions; see docs/acl.md.
+   * ACL permissions; see docs/security.md.
    *
    * Rejects with `SWITCHOVER_REFUSED` (see {@link SwitchoverRefusedError}), `FAILOVER_IN_PROGRESS` or
    * `SWITCHOVER_TIMEOUT`. A refusal changes nothing. A failover that a sentinel has started continues in the

@@ -85,7 +85,7 @@ export const COMMANDS: Readonly<Record<CommandName, CommandHelp>> = {
     summary: 'predict the next failure, find problems, and print the commands that fix them',
     details:
       'Queries every sentinel and data node, and changes nothing. Exits with 1 if there is a critical finding or ' +
-      'a warning that is not accepted. See docs/doctor.md for all checks.',
+      'a warning that is not accepted. See docs/command-line.md for all checks.',
     options: ['json', 'accept'],
   },
   watch: {
@@ -102,7 +102,7 @@ export const COMMANDS: Readonly<Record<CommandName, CommandHelp>> = {
     summary: 'pause writes and promote a replica to master',
     details:
       'The master pauses writes until the replica has caught up. Requires the ACL permissions for a switchover ' +
-      '(see docs/acl.md). If a precondition fails, prints the reason and changes nothing.',
+      '(see docs/security.md). If a precondition fails, prints the reason and changes nothing.',
     options: ['to', 'dry-run', 'json'],
   },
   exec: {

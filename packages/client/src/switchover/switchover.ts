@@ -84,7 +84,7 @@ const running = async <T>(
   return unlessAborted(work, run.overdue.signal)
 }
 
-/** One switchover. It follows the sequence in docs/server-scripts.md, beside the hook if there is one. */
+/** One switchover. It follows the sequence in packages/manifests/SCRIPTS.md, beside the hook if there is one. */
 class Run {
   /** Aborted when `timeoutMs` is over after a sentinel was asked. The call then rejects, and the work goes on. */
   readonly overdue = new AbortController()
@@ -363,7 +363,7 @@ class Run {
       const mayWait = (): boolean => soon === true && !this.#access.watch.candidate
       await drainClients(pause, this.#clock, this.#deadline - OVERDUE_MS, onUnpaused, mayWait).then(
         ([refusal]) =>
-          refusal && warnOnce('SWITCHMASTER_SWITCHOVER_DENIED', `In a switchover, ${refusal}. See docs/acl.md.`),
+          refusal && warnOnce('SWITCHMASTER_SWITCHOVER_DENIED', `In a switchover, ${refusal}. See docs/security.md.`),
         () => disconnectClients(pause),
       )
     }

@@ -32,7 +32,7 @@ const COMMAND_LINE = commandLine<Values>('switchmaster-e2e run', (command) =>
     .addOption(
       repeatable(
         '--client <client>',
-        'a client from `list` (default: switchmaster), or a command that implements the protocol in docs/clients.md',
+        'a client from `list` (default: switchmaster), or a command that implements the protocol in docs/harness.md',
       ),
     )
     .option('--times <n>', 'number of runs of each scenario', '1')

@@ -1,7 +1,7 @@
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 # The order in which things are created is kustomize's own: Services before StatefulSets, so that every container has
-# the Services' variables. The Secret redis-auth is yours (docs/configuration.md#passwords), and the pods wait for it.
+# the Services' variables. The Secret redis-auth is yours (docs/security.md#passwords), and the pods wait for it.
 resources:
   - switches.yaml
   - services.yaml
@@ -12,7 +12,7 @@ resources:
   - network.yaml
 configMapGenerator:
   - name: redis-config
-    # The numbers of the cluster, each explained in docs/configuration.md.
+    # The numbers of the cluster, each explained in docs/helm-values.md#cluster-settings.
     literals:
       - master-name=mymaster
       - replicas=3

@@ -14,11 +14,11 @@ export const REFUSALS: Readonly<Record<Refusal, (...words: string[]) => string>>
 
   passwordComesOrGoes: (namespace: string, secret: string, way: string): string =>
     `This change would turn authentication on or off for the cluster in ${namespace} (Secret ${secret}). ` +
-    `Running pods can only switch from one password to another. Hibernate it first (docs/operations.md), or ${way}.`,
+    `Running pods can only switch from one password to another. Hibernate it first (docs/maintenance.md), or ${way}.`,
 
   storageClassChanges: (set: string, before: string, after: string): string =>
     `The volumes of StatefulSet ${set} use ${before}, and Kubernetes cannot change that to ${after}. Keep the class, or ` +
-    'start a second cluster and migrate to it (docs/migration.md).',
+    'start a second cluster and migrate to it (docs/existing-cluster.md).',
 }
 
 /** How several keys stand in `secretLacksKeys`. */

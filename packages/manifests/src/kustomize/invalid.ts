@@ -1,6 +1,6 @@
 import { ManifestsError } from '../errors.js'
 
-/** Follows the name of a feature that is outside the subset in docs/installer.md. */
+/** Follows the name of a feature that is outside the subset in ARCHITECTURE.md. */
 export const UNSUPPORTED =
   'is not supported by the built-in kustomize. Use kubectl kustomize with a kustomization of your own instead.'
 

@@ -120,7 +120,7 @@ const tryWrite = async (
 
 const UNTESTED =
   'switchmaster: warning: this user may not queue a test write, so --check can miss a paused master, or one with too ' +
-  'few replicas. See docs/acl.md.\n'
+  'few replicas. See docs/security.md.\n'
 
 /** `switchmaster status` */
 export const status = async (flags: Flags, surroundings: Surroundings): Promise<ExitCode> => {

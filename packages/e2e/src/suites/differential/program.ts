@@ -2,7 +2,7 @@ import { type Call, type CallDraw, callOf } from './actions/calls.js'
 import { type FaultKind, MOMENTS, type Moment } from './moments.js'
 import type { Mishaps, Opening, ProgramOptions, Side } from './side.js'
 
-/** The differences that Redis makes unavoidable. The page docs/differential.md lists them. */
+/** The differences that Redis makes unavoidable. The README of this folder lists them. */
 export type Signal = 'watch' | 'publish' | 'stale' | 'message' | 'reply' | 'gave up' | 'addition'
 
 /** The number of databases of each server. Programs share the first three. */

@@ -12,7 +12,7 @@ export const hookMissing: Check = {
     '`failover-hook.sh`, and there is no critical finding.',
   means: 'With the hook on every sentinel, failovers are shorter, and a planned one protects the writes of any client.',
   cure:
-    'The manifests and the chart install it by default. Elsewhere, copy the scripts (docs/server-scripts.md). ' +
+    'The manifests and the chart install it by default. Elsewhere, copy the scripts (docs/existing-cluster.md). ' +
     "Then stop one sentinel at a time, and start it with the hook's listener:",
   command: START_WITH_LISTENER,
   find: (observation) => {
@@ -33,7 +33,7 @@ export const hookCausesTies: Check = {
   means: 'Starting the scripts delays its requests for votes, so elections often tie when these masters fail together.',
   cure:
     'Stop one sentinel at a time, and remove those lines. If you set SWITCHMASTER_NOTIFICATION_SCRIPT, name that script ' +
-    "in them instead. Then start the sentinel with the hook's listener (docs/server-scripts.md):",
+    "in them instead. Then start the sentinel with the hook's listener (docs/existing-cluster.md):",
   command: START_WITH_LISTENER,
   find: (observation) =>
     watching(observation).flatMap(({ host, port, says: { hookLines = 0 } }) =>

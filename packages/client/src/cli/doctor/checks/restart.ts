@@ -39,7 +39,7 @@ export const supervisorMissing: Check = {
     'writes.',
   cure:
     'Unless each write can wait for the disk (appendfsync always), let the service manager start every node through ' +
-    'the supervisor (docs/server-scripts.md):',
+    'the supervisor (docs/existing-cluster.md):',
   command: 'REDIS_SENTINELS=ALL-SENTINELS SWITCHMASTER_ADDRESS={address} sh /PATH/TO/supervise.sh redis.conf',
   find: (observation) =>
     observation.once?.durable ? returningWith(observation, 'unsynced', 'The node runs without the supervisor.') : [],

@@ -86,7 +86,7 @@ export const clientRights: Check = {
   code: 'client-lacks-rights',
   trigger: 'The user of `doctor` is denied a command that the client sends.',
   severity: 'warning',
-  means: 'Some client features do not work with this user; see docs/acl.md.',
+  means: 'Some client features do not work with this user; see docs/security.md.',
   cure: 'Grant the permissions:',
   command: 'redis-cli -h {host} -p {port} ACL SETUSER {user} {rights}',
   find: (observation) => [
@@ -102,7 +102,7 @@ export const switchoverRights: Check = {
   trigger: 'The user of `doctor` is denied a command that a switchover or a check needs.',
   severity: 'note',
   means: 'This is normal for an application user. Some checks were skipped.',
-  cure: 'Use an administrator, or the users in docs/acl.md:',
+  cure: 'Use an administrator, or the users in docs/security.md:',
   command: 'REDIS_USERNAME=default REDIS_PASSWORD=... switchmaster doctor',
   commandFor: {
     sentinel: 'REDIS_SENTINEL_USERNAME=default REDIS_SENTINEL_PASSWORD=... switchmaster doctor',
