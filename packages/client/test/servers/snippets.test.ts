@@ -1,35 +1,21 @@
 import { execFile } from 'node:child_process'
-import { readFileSync } from 'node:fs'
+import { globSync, readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { type LocalCluster, startLocal } from '../../../e2e/src/index.js'
+import { ROOT } from '../../../e2e/test/local/installed.js'
+import { blockWith } from '../../../e2e/test/local/typed.js'
 import { placeOf } from './support.js'
 
-const PAGES = [
-  'README.md',
-  '../../README.md',
-  '../../docs/index.md',
-  '../../docs/guarantees.md',
-  '../../docs/failover.md',
-  ...[
-    'migration',
-    'errors',
-    'observability',
-    'pool',
-    'retries',
-    'durable-writes',
-    'caching',
-    'switchover',
-    'replica-reads',
-    'configuration',
-  ].map((name) => `docs/${name}.md`),
-]
+/** Other tests run the programs of these pages. */
+const RUN_ELSEWHERE = /(start|recipes|testing|harness|helm-values)\.md/
+const PAGES = globSync(['packages/client/README.md', 'docs/*.md'], { cwd: ROOT }).filter((page) => !RUN_ELSEWHERE.test(page))
 /** A pod of a cluster that is not there; and what `npm run matrix` runs, with the packages for it. */
 const NO_PROGRAM = /redis\.switchover|exporter-prometheus/
 
 const snippets = PAGES.flatMap((page) => {
-  const text = readFileSync(new URL(`../../${page}`, import.meta.url), 'utf8')
+  const text = readFileSync(`${ROOT}/${page}`, 'utf8')
   const blocks = [...text.matchAll(/^```(?:ts|js)\n(.*?)^```/gms)].map(([, code = '']) => code)
   return blocks.filter((code) => !NO_PROGRAM.test(code)).map((code) => ({ page, code }))
 })
@@ -62,8 +48,20 @@ it.each(snippets)('$page: $code', async ({ code }) => {
   await run(completed(code), cluster.env)
 })
 
+it("the README's example runs unchanged in both of its environments", async () => {
+  await using servers = await startLocal({ recommended: true, password: 'secret', sentinelPassword: 'secret' })
+  await using laptop = await startLocal({ replicas: 0, sentinels: 1 })
+  const commands = blockWith('README.md', 'node app.mjs')
+    .replace('localhost:6379', `${laptop.master.host}:${laptop.master.port}`)
+    .replace('10.0.0.1:26379', servers.sentinelList)
+    .replaceAll('node app.mjs', '"$0" --input-type=module -e "$1"')
+  const args = ['-ec', commands, process.execPath, blockWith('README.md', 'new Redis')]
+  const printed = await promisify(execFile)('/bin/sh', args, { cwd: `${ROOT}/packages/e2e`, env: {} })
+  expect(printed).toEqual({ stdout: '1\n1\n', stderr: '' })
+})
+
 it("the harness' first example ends with a passed verdict", async () => {
-  const page = readFileSync(new URL('../../../e2e/docs/checks.md', import.meta.url), 'utf8')
+  const page = readFileSync(`${ROOT}/docs/harness.md`, 'utf8')
   const [, example = ''] = /^```ts\n(.*?)^```/ms.exec(page) ?? []
   expect(await run(example, {})).toMatch(/^ {2}passed: true,$/m)
 })
