@@ -16,7 +16,7 @@ const others = globSync('**/*.md', { cwd: root, exclude: (name) => /node_modules
   (file) => !isPage(file),
 )
 
-/** The pages lie outside of this folder, and would look for Vue beside themselves. */
+/** The changelog is outside this folder, and would look for Vue beside itself. */
 const vueFromHere = {
   name: 'vue-from-here',
   enforce: 'pre',
@@ -41,11 +41,9 @@ const literalCode = (md) => {
 
 const linkTo = ({ route }) => `/${route.replace(/index$/, '')}`
 
-const BENCHMARKS = { text: 'Benchmarks', link: '/benchmarks' }
-
-const sectionsInNav = SECTIONS.filter(({ nav }) => nav).map(({ nav, pages }) => {
-  const links = pages.map(linkTo).filter((link) => link !== BENCHMARKS.link)
-  return { text: nav, link: links[0], activeMatch: `^(${links.join('|')})$` }
+const nav = SECTIONS.map(({ title, pages }) => {
+  const links = pages.map(linkTo)
+  return { text: title, link: links[0], activeMatch: `^(${links.join('|')})$` }
 })
 
 export default defineConfig({
@@ -78,7 +76,7 @@ export default defineConfig({
     logo: '/mark.svg',
     search: { provider: 'local', options: { miniSearch } },
     outline: { level: [2, 3], label: 'On this page' },
-    nav: [...sectionsInNav, BENCHMARKS],
+    nav,
     sidebar: SECTIONS.map(({ title, pages }) => ({
       text: title,
       // VitePress opens the section of the current page.
@@ -86,6 +84,5 @@ export default defineConfig({
       items: pages.map((page) => ({ text: page.title, link: linkTo(page) })),
     })),
     socialLinks: repository ? [{ icon: 'github', link: repository }] : undefined,
-    docFooter: { prev: false, next: false },
   },
 })

@@ -1,130 +1,24 @@
-/** Returns a function that describes a page of `folder`, whose route is its file name under `prefix`. */
-const pagesIn = (folder, prefix) => (name, title) => ({ file: `${folder}/${name}.md`, route: prefix + name, title })
+import { readFileSync } from 'node:fs'
+import { posix } from 'node:path'
 
-const guide = pagesIn('docs', '')
-const client = pagesIn('packages/client/docs', 'client/')
-const kubernetes = pagesIn('packages/manifests/docs', 'kubernetes/')
-const harness = pagesIn('packages/e2e/docs', 'harness/')
-const api = pagesIn('docs/reference', 'reference/')
+const api = (name, title) => ({ file: `docs/reference/${name}.md`, route: `reference/${name}`, title })
 
-/**
- * The site's navigation: each page's file, route and title. A page's text stays next to the package that it describes.
- * A section with `nav` also appears in the top bar, under that name.
- */
+/** Reads a heading of the home page, and the list of links below it. */
+const sectionOf = (text) => ({
+  title: text.split('\n')[0].trim(),
+  pages: [...text.matchAll(/^- \[(.+)\]\((.+)\)/gm)].map(([, title, path]) => ({
+    file: posix.join('docs', path),
+    route: posix.basename(path, '.md').toLowerCase(),
+    title,
+  })),
+})
+
+/** The site's navigation: each page's file, route and title. The home page owns it, because readers of the files need it too. */
 export const SECTIONS = [
-  {
-    title: 'Introduction',
-    nav: 'Guide',
-    pages: [
-      guide('start', 'Getting started'),
-      guide('configurations', 'Recommended configurations'),
-      guide('testing', 'Development and testing'),
-      guide('failover', 'How failover works'),
-      guide('write-lease', 'The write lease'),
-      guide('guarantees', 'Guarantees and data loss'),
-      guide('production-checklist', 'Production checklist'),
-      guide('benchmarks', 'Benchmarks'),
-    ],
-  },
-  {
-    title: 'Client',
-    nav: 'Client',
-    pages: [
-      { file: 'packages/client/README.md', route: 'client/index', title: 'Using the client' },
-      client('migration', 'Migrating your code'),
-      client('register', 'Without a code change'),
-      client('integrations', 'Integrations'),
-      client('configuration', 'Client options'),
-      client('retries', 'Retries and ordering'),
-      client('networks', 'Slow networks'),
-      client('lost-writes', 'Lost writes'),
-      client('pubsub', 'Pub/sub'),
-      client('durable-writes', 'Durable writes'),
-      client('switchover', 'Switchover'),
-      client('replica-reads', 'Replica reads'),
-      client('caching', 'Client-side caching'),
-      client('pool', 'Connection pool'),
-      client('observability', 'Logs, metrics and traces'),
-      client('acl', 'ACL permissions'),
-    ],
-  },
-  {
-    title: 'Operations',
-    pages: [
-      guide('without-kubernetes', 'Without Kubernetes'),
-      guide('server-scripts', 'Server scripts'),
-      guide('troubleshooting', 'Troubleshooting'),
-      client('command-line', 'Command line'),
-      client('doctor', 'Doctor'),
-      client('errors', 'Errors'),
-    ],
-  },
-  {
-    title: 'Kubernetes',
-    nav: 'Kubernetes',
-    pages: [
-      { file: 'packages/manifests/README.md', route: 'kubernetes/index', title: 'Running on Kubernetes' },
-      kubernetes('helm', 'Helm chart'),
-      kubernetes('installer', 'Installer'),
-      kubernetes('configuration', 'Cluster settings'),
-      kubernetes('operations', 'Cluster maintenance'),
-      kubernetes('backups', 'Backups'),
-      kubernetes('networking', 'Networking'),
-      kubernetes('credential-rotation', 'Credential rotation'),
-      kubernetes('runbook', 'Runbook'),
-      kubernetes('security', 'Security'),
-      kubernetes('migration', 'Migrating from bitnami'),
-      kubernetes('comparison', 'Other charts compared'),
-      {
-        file: 'packages/manifests/kustomize/classic/README.md',
-        route: 'kubernetes/classic',
-        title: 'Classic walkthrough',
-      },
-    ],
-  },
-  {
-    title: 'Test harness',
-    pages: [
-      { file: 'packages/e2e/README.md', route: 'harness/index', title: 'Testing failovers' },
-      { file: 'packages/e2e/examples/job-queue/README.md', route: 'harness/example', title: 'Example service' },
-      harness('clients', 'Testing any client'),
-      harness('in-a-workflow', 'GitHub Actions'),
-      harness('cluster', 'Test clusters'),
-      harness('checks', 'Traffic and checks'),
-      harness('explorer', 'Fault fuzzer'),
-      harness('simulation', 'Simulation'),
-      harness('field-test', 'Field test'),
-      harness('differential', 'Differential test'),
-    ],
-  },
-  {
-    title: 'Design',
-    pages: [
-      client('architecture', 'Client architecture'),
-      kubernetes('architecture', 'Manifests architecture'),
-      harness('architecture', 'Harness architecture'),
-      { file: 'packages/lab/README.md', route: 'lab', title: 'Demo and benchmarks' },
-    ],
-  },
-  {
-    title: 'Reference',
-    pages: [
-      client('failover-reference', 'Failovers'),
-      client('retries-reference', 'Command delivery'),
-      client('durable-writes-reference', 'Durable writes'),
-      client('lost-writes-reference', 'Loss reports'),
-      client('caching-reference', 'Cache'),
-      guide('benchmark-details', 'Benchmark method'),
-      guide('compatibility', 'Compatibility and stability'),
-      guide('upgrading', 'Upgrading'),
-      { file: 'CHANGELOG.md', route: 'changelog', title: 'Changelog' },
-      guide('glossary', 'Glossary'),
-    ],
-  },
+  ...readFileSync(new URL('../index.md', import.meta.url), 'utf8').split(/^## /m).slice(1).map(sectionOf),
   {
     // `npm run site` generates these pages from the doc comments.
     title: 'API',
-    nav: 'API',
     pages: [
       api('client/classes/Redis', 'Redis'),
       api('client/interfaces/SwitchmasterOptions', 'SwitchmasterOptions'),

@@ -7,16 +7,16 @@ import { pathToFileURL } from 'node:url'
 import { miniSearch } from './search.mjs'
 
 const FIRST_RESULTS = {
-  retry: 'client/retries',
-  authentication: 'client/configuration',
-  timeout: 'client/configuration',
+  retry: 'error-handling',
+  authentication: 'security',
+  timeout: 'error-handling',
   'data loss': 'guarantees',
   downtime: 'guarantees',
-  latency: 'benchmark-details',
+  latency: 'benchmarks',
   'network partition': 'guarantees',
-  'certificate rotation': 'kubernetes/credential-rotation',
-  standalone: 'client/configuration',
-  READONLY: 'troubleshooting',
+  'certificate rotation': 'security',
+  standalone: 'options',
+  READONLY: 'runbook',
 }
 
 const MiniSearch = createRequire(import.meta.resolve('vitepress'))('minisearch')
