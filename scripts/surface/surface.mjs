@@ -77,7 +77,7 @@ const kustomizationsOf = (folder) => [
 
 /** A variable is public once a page mentions it, and present for as long as the code does. */
 const variablesOf = (folder, code, snapshot) => {
-  const pages = textOf(folder, '{README.md,docs/*.md}')
+  const pages = textOf(folder, ['README.md', '../../docs/*.md'])
   return captures(code, /\b((?:REDIS|REDISCLI|SWITCHMASTER|KIND)_[A-Z_]+)\b/g)
     .filter((name) => pages.includes(name) || snapshot?.includes(`variable ${name}`))
     .map((name) => `variable ${name}`)
@@ -89,7 +89,7 @@ const clientNamesOf = (folder, code) => [
   ...captures(code, /'(switchmaster:[a-z-]+)'/g).map((name) => `channel ${name}`),
   ...captures(code, /\.emit\('(?!drain|error)([a-z-]+)', /g).map((name) => `event ${name}`),
   // Another test keeps these rows equal to the findings in the code.
-  ...captures(textOf(folder, 'docs/doctor.md').split('\n## Findings\n')[1] ?? '', /^\| `([a-z-]+)` /gm).map(
+  ...captures(textOf(folder, '../../docs/command-line.md').split('\n## Findings\n')[1] ?? '', /^\| `([a-z-]+)` /gm).map(
     (id) => `finding ${id}`,
   ),
 ]

@@ -19,7 +19,9 @@ for (const name of PACKAGES) {
     process.exitCode = 1
     continue
   }
-  const lines = await surfaceOf(folder)
+  // A variable stays public even if the manual stops naming it.
+  const kept = args.length > 0 ? [] : readSnapshot(name).filter((line) => line.startsWith('variable '))
+  const lines = [...new Set([...kept, ...(await surfaceOf(folder))])].sort()
   writeFileSync(snapshotFile(name), `${lines.join('\n')}\n`)
   console.log(`scripts/surface/${name}.txt: ${lines.length} lines`)
 }

@@ -6,7 +6,7 @@ import { root } from '../setup/paths.mjs'
 import { markdown } from './markdown.mjs'
 
 /** JavaScript that other tests run, and that cares less for null than TypeScript does. */
-const RUN_ELSEWHERE = ['docs/start.md', 'packages/client/docs/migration.md', 'packages/client/docs/integrations.md']
+const RUN_ELSEWHERE = ['docs/start.md', 'docs/recipes.md']
 
 /** What a page leaves out because it stands further up, and the packages that are not installed here. */
 const BEFORE = `
@@ -33,7 +33,8 @@ const CONFIG = {
 /** Each block as a module of its own, whose lines have the numbers that they have in the page. */
 const blocksOf = (page) => {
   const text = readFileSync(join(root, page), 'utf8')
-  return [...text.matchAll(/(?<=^```(?:ts|js)\n).*?(?=^```)/gms)].map(
+  const blocks = [...text.matchAll(/(?<=^```(ts|js)\n).*?(?=^```)/gms)]
+  return blocks.filter(([, language]) => language === 'ts' || !RUN_ELSEWHERE.includes(page)).map(
     ({ 0: code, index }) => `${text.slice(0, index).replace(/.+/g, '')}${code}export {}\n`,
   )
 }
@@ -45,7 +46,6 @@ it('the TypeScript and JavaScript of every page fits the types of the packages',
     writeFileSync(join(folder, 'tsconfig.json'), JSON.stringify(CONFIG))
     writeFileSync(join(folder, 'before.d.ts'), BEFORE)
     for (const page of markdown) {
-      if (RUN_ELSEWHERE.includes(page)) continue
       for (const [at, code] of blocksOf(page).entries())
         writeFileSync(join(folder, `${page.replaceAll('/', '+')}.${at}.mts`), code)
     }

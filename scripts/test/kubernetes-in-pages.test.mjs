@@ -73,7 +73,7 @@ it.each(yaml)('%j is YAML, and renders where it is a kustomization', (code) => {
 
 it('the runbook quotes only log messages that the pod scripts contain', () => {
   const scripts = [...files].flatMap(([path, text]) => (path.startsWith('base/scripts/') ? [text] : [])).join('\n')
-  const [, table] = readFileSync(join(root, 'packages/manifests/docs/runbook.md'), 'utf8').split('## Log messages')
+  const [, table] = readFileSync(join(root, 'docs/runbook.md'), 'utf8').split('## Log messages')
   const quoted = [...table.matchAll(/^\| (`.*?) \|/gm)]
     .flatMap(([, cell]) => [...cell.matchAll(/`([^`]+)`/g)])
     .flatMap(([, message]) => message.split('...').map((part) => part.trim()))

@@ -16,10 +16,10 @@ export const importsOf = (name) => {
   return { sources, imports }
 }
 
-/** Reads the layers in the `docs/architecture.md` of a package, each of which may use those before it, and its imports. */
+/** Reads the layers in the `ARCHITECTURE.md` of a package, each of which may use those before it, and its imports. */
 export const architectureOf = (name) => {
   const folder = join(root, 'packages', name)
-  const page = readFileSync(join(folder, 'docs/architecture.md'), 'utf8')
+  const page = readFileSync(join(folder, 'ARCHITECTURE.md'), 'utf8')
   const layers = [...page.matchAll(/^\| (`[^|]+`) \| /gm)].map(([, names]) =>
     names.split(', ').map((each) => each.slice(1, -1)),
   )

@@ -9,7 +9,7 @@ const root = fileURLToPath(new URL('../../../../../', import.meta.url))
 /** What stands behind `switchmaster` where a page says what to type; `kubectl switchmaster` is another program. */
 const COMMAND = /(?:^|`|&& |\$ |\.bin\/)switchmaster ([a-z][^`\n#&>|]*)/gm
 
-const typed = globSync(['README.md', 'docs/*.md', 'packages/*/README.md', 'packages/*/docs/*.md'], { cwd: root })
+const typed = globSync(['README.md', 'docs/*.md', 'packages/*/README.md'], { cwd: root })
   .map((page) => readFileSync(`${root}${page}`, 'utf8'))
   .concat(FIXES.map(({ command }) => command))
   .flatMap((text) => [...text.matchAll(COMMAND)].map(([, line = '']) => line.trim()))

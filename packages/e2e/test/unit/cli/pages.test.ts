@@ -7,6 +7,7 @@ import { fieldTesting } from '../../../src/cli/field.js'
 import { judging } from '../../../src/cli/judge.js'
 import { listing } from '../../../src/cli/list.js'
 import { running } from '../../../src/cli/run.js'
+import { starting } from '../../../src/cli/up.js'
 
 const root = fileURLToPath(new URL('../../../../../', import.meta.url))
 
@@ -17,12 +18,13 @@ const PROGRAMS = {
   judge: judging,
   explore: exploring,
   field: fieldTesting,
+  up: starting,
 }
 
 /** What stands behind the command where a page says what to type; two of the root's commands are the same. */
 const COMMAND = /(?:(?:^|`|\.bin\/)switchmaster-e2e(?= )|npm run e2e --|npm run (?=explore -- )) ?([a-z][^`\n#&>|]*)/gm
 
-const typed = globSync(['*.md', 'docs/*.md', 'packages/*/README.md', 'packages/*/docs/*.md'], { cwd: root })
+const typed = globSync(['*.md', 'docs/*.md', 'packages/*/*.md', 'packages/*/src/**/*.md'], { cwd: root })
   .map((page) => readFileSync(`${root}${page}`, 'utf8').replaceAll(/\\\n */g, ''))
   .flatMap((text) => [...text.matchAll(COMMAND)].map(([, line = '']) => line.replace('explore -- ', 'explore ').trim()))
 
