@@ -72,15 +72,19 @@ test('every panel of the dashboard shows figures of a failover, and a healthy cl
   }
   const wait = { timeoutMs: 30_000, everyMs: 500 }
   // An increase is one to those who saw what was there before.
-  for (const query of ['switchmaster_sentinels_heard', 'count(redis_up) == 6'])
+  for (const query of ['count(switchmaster_failovers_total)', 'count(redis_up) == 6'])
     await until(() => shown(query), { ...wait, what: `Prometheus to know ${query}` })
 
   await cluster.failover()
   await cluster.events.waitFor(isPromotion)
   await cluster.waitHealthy({ hurry: true })
-  const isOfPartition = ({ query }: { query: string }) => /switchmaster_(writes|loss|lease)_/.test(query)
-  for (const { title, query } of queries().filter((one) => !isOfPartition(one)))
-    await until(() => shown(query), { ...wait, what: `figures for "${title}": ${query}` })
+  const untilShown = async (wanted: (query: string) => boolean) => {
+    const panels = queries().filter(({ query }) => wanted(query))
+    expect(panels).not.toEqual([])
+    for (const { title, query } of panels)
+      await until(() => shown(query), { ...wait, what: `figures for "${title}": ${query}` })
+  }
+  await untilShown((query) => !/switchmaster_(writes|loss|lease|outage)_|_lag_seconds/.test(query))
   for (const { title, query, legend } of queries()) {
     const names = (await graph(query)).map(({ metric }) => nameIn(legend, metric))
     expect(names, `the legend of "${title}" tells the series apart`).toEqual([...new Set(names)])
@@ -96,12 +100,14 @@ test('every panel of the dashboard shows figures of a failover, and a healthy cl
   }
   await until(areQuiet, { ...wait, what: 'every alert to be quiet on a healthy cluster' })
 
+  await cluster.command(cluster.master, 'CONFIG', 'SET', 'maxmemory', '1')
+  await untilShown((query) => query.includes('writes_blocked'))
+  await cluster.command(cluster.master, 'CONFIG', 'SET', 'maxmemory', '0')
+  await cluster.pause(cluster.replicas[0] as ClusterNode)
   // A planned failover loses nothing and needs no lease, so the test publishes these events itself.
   const report = { atLeast: 1, atMost: 3, unreplicated: 2, reason: 'replication-offset' }
   channel('switchmaster:writes-lost').publish({ masterName: cluster.masterName, ...report })
-  channel('switchmaster:writes-blocked').publish({ masterName: cluster.masterName, topologyId: 0, reason: 'lease' })
   channel('switchmaster:lease-expired').publish({ masterName: cluster.masterName })
   channel('switchmaster:lease-waived').publish({ masterName: cluster.masterName, tookMs: 15_000 })
-  for (const { title, query } of queries().filter(isOfPartition))
-    await until(() => shown(query), { ...wait, what: `figures for "${title}": ${query}` })
+  await untilShown(() => true)
 })
