@@ -60,7 +60,10 @@ const SUITES = {
   'field-distant': field('distant'),
   neighbours: ({ isDurable }) => [['neighbours', ...(isDurable ? ['--durable'] : [])]],
   simulation: (part) =>
-    [...explore(part, 500, availableParallelism()), ...differential(part, 100)].map((command) => [...command, '--simulate']),
+    [...explore(part, 500, availableParallelism()), ...differential(part, 100)].map((command) => [
+      ...command,
+      '--simulate',
+    ]),
   'slow-data': (part) => explore(part, part.hasScripts ? 24 : 8).map((command) => [...command, '--slow-data']),
 }
 

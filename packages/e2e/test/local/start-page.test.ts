@@ -47,19 +47,24 @@ it('who follows the page to start with sees a service survive its master', async
     expect(visit()).toMatch(/^visitor 2 {2}/)
     await service.prints('new master: ')
     await service.end()
+    if (process.env.ROUNDS !== 'all') return
+    // The page tells the reader how long the old master takes to rejoin.
+    const doctor = (): string => typed('switchmaster doctor', { cwd, env }).stdout
+    await expect.poll(doctor, { timeout: 20_000, interval: 1000 }).toContain('No problems found')
   } finally {
     await cluster.end()
     await rm(cwd, { recursive: true })
   }
 })
 
-it('its last step replaces the master on purpose', async () => {
+it('its last step finds no problem, and replaces the master on purpose', async () => {
   const cwd = await followed()
   const cluster = going(['cluster.mjs'], { cwd })
   try {
     await cluster.prints('Press Enter')
     const { status, stdout } = typed(blockWith('docs/start.md', 'switchmaster switchover'), { cwd, env: {} })
     expect(status).toBe(0)
+    expect(stdout).toContain('No problems found')
     expect(stdout).toMatch(/^master +127\.0\.0\.1:\d+ +up .* is master after /ms)
   } finally {
     await cluster.end()
