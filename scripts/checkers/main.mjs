@@ -49,7 +49,9 @@ try {
     [...page.matchAll(/^\| (`.*?) \|/gm)].flatMap(([, cell]) => cell.match(/(?<=`)[\w-]+(?=`)/g)),
   )
   const found = new Set(files.flatMap((file) => findingsIn(file, env)))
-  tell('checkov and kube-score: every finding is explained in scripts/checkers/README.md', [...found.difference(answered)])
+  tell('checkov and kube-score: every finding is explained in scripts/checkers/README.md', [
+    ...found.difference(answered),
+  ])
   tell('every finding in scripts/checkers/README.md is still reported', [...answered.difference(found)])
 } finally {
   rmSync(folder, { recursive: true, force: true })
