@@ -26,7 +26,8 @@ const readOptions = (args: readonly string[]): LocalOptions | undefined => {
 const action = async (options: LocalOptions, signal: AbortSignal): Promise<void> => {
   await using cluster = await startLocal(options)
   signal.throwIfAborted()
-  for (const [name, value] of Object.entries(cluster.env)) process.stdout.write(`${name}=${value}\n`)
+  const lines = Object.entries(cluster.env).map(([name, value]) => `${name}=${value}\n`)
+  process.stdout.write(lines.join(''))
   process.stderr.write('The cluster is ready. Press Ctrl-C to stop it.\n')
   await once(signal, 'abort')
 }

@@ -66,7 +66,9 @@ test("the user's lines come last, so that they win", () => {
 
 test('the recommended servers have every shipped line, for each master', () => {
   const shipped = (name: 'redis.conf' | 'sentinel.conf', masterName = ''): string[] =>
-    lines(readFileSync(shippedConfFile(name), 'utf8').replaceAll('mymaster', masterName)).filter((line) => /^[^#]/.test(line))
+    lines(readFileSync(shippedConfFile(name), 'utf8').replaceAll('mymaster', masterName)).filter((line) =>
+      /^[^#]/.test(line),
+    )
   const recommended = settings({ recommended: true, hooks: false, masterName: 'cache' })
   expect(dataConfig(here, master, recommended, undefined)).toContain(shipped('redis.conf').join('\n'))
   expect(lines(sentinelConfig(here, [master, master], recommended, undefined))).toEqual(
