@@ -30,7 +30,10 @@ await connect().ping()
 const { start, receive } = await import(`./with/${program}.mjs`)
 // Bull takes what follows an @ for something else.
 const prefix = `${name}:${client}`.replaceAll('@', '')
-const setting = { name, library: await import(library), connect, options, prefix }
+// A job runs again if its lock expires in a failover, so a durable client gets the libraries' default. Any other client can
+// lose the reply that gave it a job, whose lock then has to expire while `compare` still waits.
+const lockDuration = durable && client !== 'ioredis' ? 30_000 : 6000
+const setting = { name, library: await import(library), connect, options, prefix, lockDuration }
 
 if (process.argv[3] === 'receiver') {
   process.on('disconnect', () => process.exit())

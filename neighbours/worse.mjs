@@ -1,9 +1,11 @@
+import { REFUSED_SILENTLY } from './shared/values.mjs'
+
 /** The Redis transport of NestJS refuses requests by itself while any client reconnects, unless its code is changed. */
 const REFUSED_BY_NESTJS = 'Error: Connection lost. Trying to reconnect...'
 
 /**
- * Why a row may not stand: in no respect may a program be worse off than with ioredis. Writes whose fate is unknown are
- * told by a rejection, which is the client's contract and no fault; replication may cost a master that is killed its last
+ * Why a row may not stand: in no respect may a program be worse off than with ioredis. Without `durable` or the hook, the
+ * client may reject a write whose outcome is unknown. Replication may cost a master that is killed its last
  * writes unless the client is durable. Nor can anybody write before there is a new master: who was answered sooner has
  * written to the old one, and lost it.
  */
@@ -11,9 +13,15 @@ function isWorse({ client, fault, durable, promotionMs, ours, plain }) {
   if (ours.end !== 'works') return `the program ${ours.end}`
   if (fault !== 'kill -9' && ours.lost > 0) return `${ours.lost} lost in a planned failover`
   if (durable && ours.lost > 0) return `${ours.lost} lost by a durable client`
+  // A crash can undo the record that a job is done, and `register` resends a write whose reply is lost.
+  const mayRepeat = !durable && (fault === 'kill -9' || (client === 'register' && fault === 'planned failover'))
+  if (ours.twice > 0 && !mayRepeat) return `${ours.twice} done twice`
   const rejections = Object.keys(ours.rejected).filter((why) => client !== 'register' || why !== REFUSED_BY_NESTJS)
   if (fault === 'switchover()' && rejections.length > 0) return 'work was rejected in a switchover'
   if (fault === 'failover with the hook' && ours.rejected['not arrived']) return 'messages were lost'
+  const mayReject = !durable && fault !== 'failover with the hook'
+  const refusal = rejections.find((why) => why === REFUSED_SILENTLY || (!mayReject && why !== 'not arrived'))
+  if (refusal !== undefined) return `${ours.rejected[refusal]} refused: ${refusal}`
   const defect = Object.entries(ours.defects).find(([what, count]) => count > (plain?.defects?.[what] ?? 0))
   if (defect) return `${defect[1]} ${defect[0]}`
   if (plain?.end !== 'works') return undefined

@@ -1,7 +1,13 @@
 import { defectsOf } from '../shared/defects.mjs'
 
 /** Jobs and flows. A job is there when its processor has returned. */
-export const start = async ({ library: { FlowProducer, Queue, QueueEvents, Worker }, connect, options, prefix }) => {
+export const start = async ({
+  library: { FlowProducer, Queue, QueueEvents, Worker },
+  connect,
+  options,
+  prefix,
+  lockDuration,
+}) => {
   const ran = []
   const told = new Set()
   const patient = () => options ?? connect({ maxRetriesPerRequest: null })
@@ -10,7 +16,7 @@ export const start = async ({ library: { FlowProducer, Queue, QueueEvents, Worke
   const events = new QueueEvents('jobs', { connection: patient(), prefix })
   events.on('completed', ({ jobId }) => told.add(jobId))
   // Stalled jobs are noticed within seconds instead of half a minute.
-  const settings = { prefix, concurrency: 4, lockDuration: 3000, stalledInterval: 1000 }
+  const settings = { prefix, concurrency: 4, lockDuration, stalledInterval: 1000 }
   const worker = new Worker('jobs', async ({ data }) => void ran.push(data.id), { ...settings, connection: patient() })
   for (const emitter of [queue, flows, events, worker]) emitter.on('error', () => {})
   await Promise.all([worker.waitUntilReady(), events.waitUntilReady()])

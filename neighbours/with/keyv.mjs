@@ -1,5 +1,5 @@
-import { values } from '../shared/values.mjs'
+import { rejectingRefusals, values } from '../shared/values.mjs'
 
 /** A Keyv whose store is given the client: it does not reject where a write does, and so none may. */
 export const start = async ({ library: { createKeyv }, connect, options, prefix }) =>
-  values(createKeyv(options ?? connect({ resend: 'all' })), prefix)
+  values(rejectingRefusals(createKeyv(options ?? connect({ resend: 'all' }))), prefix)

@@ -1,5 +1,7 @@
 import { EventEmitter } from 'node:events'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
+import { REFUSED_SILENTLY } from '../../neighbours/shared/values.mjs'
+import { start as startKeyv } from '../../neighbours/with/keyv.mjs'
 import { start } from '../../neighbours/with/redlock.mjs'
 import { judge } from '../../neighbours/worse.mjs'
 
@@ -63,5 +65,29 @@ describe('a release that fails in a switchover', () => {
     ['fails if the client has rejected it', -200, retryAfter('UncertainWriteError'), 'failure'],
   ])('%s', async (_, remainingMs, release, verdict) => {
     expect(Object.keys(verdictOf(await figuresOf([remainingMs], release)))).toEqual([verdict])
+  })
+})
+
+describe('repeated and refused work', () => {
+  const FAULTS = ['switchover()', 'failover with the hook', 'planned failover', 'kill -9']
+
+  it.each([
+    [{ twice: 1 }, { durable: true }, FAULTS],
+    [{ twice: 1 }, {}, FAULTS.slice(0, 3)],
+    [{ twice: 1 }, { client: 'register' }, FAULTS.slice(0, 2)],
+    [{ rejected: { READONLY: 1 } }, { durable: true }, FAULTS],
+    [{ rejected: { READONLY: 1 } }, {}, FAULTS.slice(0, 2)],
+    [{ rejected: { [REFUSED_SILENTLY]: 1 } }, {}, FAULTS],
+    [{ rejected: { 'not arrived': 1 } }, { durable: true }, FAULTS.slice(0, 2)],
+  ])('%j with %j fails in %j, even if ioredis does the same', (planted, row, expected) => {
+    const ours = { ...HEALTHY, ...planted }
+    expect(FAULTS.filter((fault) => judge({ ...row, fault, promotionMs: 0, ours, plain: ours }).failure)).toEqual(
+      expected,
+    )
+  })
+
+  it('a write for which Keyv resolves with false does not count as done', async () => {
+    const { work } = await startKeyv({ library: { createKeyv: () => ({ set: async () => false }) }, options: {} })
+    await expect(work(1)).rejects.toThrow(REFUSED_SILENTLY)
   })
 })
