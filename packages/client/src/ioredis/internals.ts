@@ -128,7 +128,7 @@ export const MEMBERS: Readonly<Record<string, { readonly methods?: string; reado
   closeHandler: { fields: 'prevCondition prevCommandQueue' },
 }
 
-const owners = (): Record<string, unknown> => ({
+export const owners = (): Record<string, unknown> => ({
   Redis: IORedis,
   Commander: Object.getPrototypeOf(IORedis),
   Command,
@@ -154,37 +154,20 @@ export const EXPORTS: Readonly<Record<string, unknown>> = {
 
 export const namesIn = (list = ''): string[] => list.match(/\w+/g) ?? []
 
-/** Whether code, and not a comment, accesses or declares a property. Tokenizing the source would delay the first client. */
-const usesProperty = (source: string, name: string): boolean => {
-  for (let at = source.indexOf(name); at !== -1; at = source.indexOf(name, at + 1)) {
-    const before = source.slice(source.lastIndexOf('\n', at) + 1, at)
-    const after = source.charAt(at + name.length)
-    const isProperty = before.endsWith('.') ? !/\w/.test(after) : after === ':' && !/\w/.test(before.slice(-1))
-    if (isProperty && !/^\s*(?:\*|\/[/*])/.test(before)) return true
-  }
-  return false
-}
-
-/** Most fields exist only on a connected client, so they are looked for in the source of their owner. */
-const missingMembers = (): string[] =>
+/** Only a test checks the fields, by the source of their owner, because a bundler can move them out of it. */
+const missingMethods = (): string[] =>
   Object.entries(owners()).flatMap(([name, owner]) => {
     if (typeof owner !== 'function') return name
-    const { methods, fields } = MEMBERS[name] ?? {}
-    const source = String(owner)
-    // A program that is compiled to bytecode has no source to look at.
-    const hasSource = source.includes('.')
-    const missing = [
-      ...namesIn(methods).filter((method) => !(method in owner.prototype)),
-      ...namesIn(fields).filter((field) => hasSource && !usesProperty(source, field)),
-    ]
-    return missing.map((member) => `${name}.${member}`)
+    return namesIn(MEMBERS[name]?.methods)
+      .filter((method) => !(method in owner.prototype))
+      .map((method) => `${name}.${method}`)
   })
 
 let missing: readonly string[] | undefined
 
-/** Throws `IOREDIS_INCOMPATIBLE` if the loaded ioredis lacks a member, without which the client would fail silently. */
+/** Throws `IOREDIS_INCOMPATIBLE` if the loaded ioredis lacks a method or an export, without which the client would fail silently. */
 export const checkIoredis = (): void => {
-  missing ??= [...missingMembers(), ...Object.keys(EXPORTS).filter((name) => EXPORTS[name] === undefined)]
+  missing ??= [...missingMethods(), ...Object.keys(EXPORTS).filter((name) => EXPORTS[name] === undefined)]
   if (missing.length === 0) return
   throw new SwitchmasterError(
     'IOREDIS_INCOMPATIBLE',

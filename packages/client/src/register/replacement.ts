@@ -48,7 +48,7 @@ export class Replacement {
     const Facade: RedisClass = new Proxy(Original, {
       construct: (_, args, Target) => this.#construct(args, Target === Facade ? undefined : (Target as RedisClass)),
     })
-    // A Proxy has no source, and the client checks ioredis by the source of its class.
+    // A Proxy has no source, by which a client of release 0.3.0 checks ioredis.
     const value = function (this: unknown): string {
       return Function.prototype.toString.call(this === Facade ? Original : this)
     }
