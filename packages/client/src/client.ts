@@ -18,6 +18,7 @@ import { CLIENT_METHODS, useScriptMethods } from './ioredis/methods.js'
 import { createPipeline } from './ioredis/pipeline.js'
 import type { OptionsFor, ReplyMapping } from './ioredis/reply-mapping.js'
 import { wrapPageReader } from './ioredis/scan.js'
+import { warnIfTakenForOptions } from './ioredis/second-copy.js'
 import type { Method } from './ioredis/views.js'
 import { warnOfUnappliedVariables } from './options/variables.js'
 import type { ClientReads } from './reads/client-reads.js'
@@ -100,6 +101,7 @@ export class Client<M extends ReplyMapping = 'legacy'> extends IORedis<M> {
     const { ioredis, ...origin } = readOrigin(duplicate ? [duplicate.options] : args)
     super(ioredis as RedisOptions & { replyMapping?: M })
     if (duplicate) duplicate.client = this
+    warnIfTakenForOptions(this)
     // `register` applies the variables itself, and a duplicate has the options of a client that has been checked.
     const isChecked = Reflect.get(this, MAKE_DUPLICATE) || duplicate || args.some(isCopy)
     if (!isChecked) warnOfUnappliedVariables({ ...origin.resolved.ioredis }, 'client', origin.resolved.provenance)
