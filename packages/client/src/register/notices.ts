@@ -138,7 +138,7 @@ export class Notices {
   #check(isExiting: boolean): void {
     if (!this.#expectsClient || this.#replaced.size > 0) return
     // npm's commands are links, so only the resolved path shows where a program is installed.
-    const main = resolved(process.argv[1], __filename)
+    const main = resolved(process.argv[1], process.execPath)
     const looksLikeTool = isTool(main)
     const [inMain] = main && !looksLikeTool ? unreplaceableIn(main) : []
     const reason = whyNothingReplaced({

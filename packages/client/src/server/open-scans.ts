@@ -9,7 +9,7 @@ const MAX_CURSORS_PER_SCAN = 1000
 const MAX_RESTARTS_PER_CURSOR = 32
 
 /** A server ignores the bits of a cursor that exceed the size of its hash table. Multiples of this stay safe integers. */
-const ALIAS_STEP = 2n ** 40n
+const ALIAS_STEP = 1n << 40n
 
 /** A cursor depends on the hash seed of the server process. A user who may not call INFO knows only the address. */
 export const isSameProcess = (a: Server, b: Server): boolean =>

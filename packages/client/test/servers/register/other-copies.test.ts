@@ -1,4 +1,5 @@
 import { execFileSync } from 'node:child_process'
+import { globSync, readFileSync } from 'node:fs'
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
@@ -32,11 +33,12 @@ const run = async (body: string, { preload = '', bundle }: Setup = {}): Promise<
     const main = async () => { ${body} }
     main().then((result) => process.stdout.write(JSON.stringify({ result, warnings }), () => process.exit()))`
   await writeFile(join(project.folder, 'app.cjs'), program)
+  const format = bundle?.includes('-f esm') ? 'mjs' : 'cjs'
   if (bundle) {
-    const args = `app.cjs -p node -f cjs -o bundle.cjs ${bundle}`.split(' ')
+    const args = `app.cjs -p node -o bundle.${format} ${bundle}`.split(' ')
     execFileSync(join(ROOT, 'node_modules/.bin/rolldown'), args, { cwd: project.folder, stdio: 'pipe' })
   }
-  return resultOf(await project.run([bundle ? 'bundle.cjs' : 'app.cjs'], { NODE_OPTIONS: preload }))
+  return resultOf(await project.run([bundle ? `bundle.${format}` : 'app.cjs'], { NODE_OPTIONS: preload }))
 }
 
 const CLIENT = "const redis = new (require('@switchmaster/client').Redis)({ ...options, durable: true })"
@@ -51,7 +53,7 @@ describe('a library that tells a client from options with instanceof', () => {
     ['ioredis-5', 'redis', {}],
     ['ioredis-6', '{ ...redis }', {}],
     ['iovalkey', 'redis', { preload: REQUIRE }],
-    ['ioredis-5', 'redis', { bundle: '-m' }],
+    ['ioredis-5', 'redis', { bundle: '-f cjs -m' }],
   ])('causes one warning with %s, %s and %j, and still connects', async (copy, given, setup) => {
     expect(await run(`${CLIENT}; ${library(copy)}; use(${given}); return use(${given}).ping()`, setup)).toEqual({
       result: 'PONG',
@@ -82,13 +84,18 @@ describe('a bundle for an older target', () => {
   const WRITE = "return redis.multi().del('n').incr('n').exec().then((replies) => redis.topology && replies[1][1])"
 
   it.each(['es2015 -m', 'es2021'])('writes with %s', async (target) => {
-    const bundle = `--transform.target ${target}`
+    const bundle = `-f cjs --transform.target ${target}`
     expect(await run(`${CLIENT}; ${WRITE}`, { bundle })).toEqual({ result: 1, warnings: [] })
   })
 
-  it('can contain register', async () => {
+  it.each(['cjs', 'esm'])('can contain register, as %s', async (format) => {
     const body = `require('@switchmaster/client/register'); const redis = new (require('ioredis-5'))(options); ${WRITE}`
-    const bundle = '--transform.target es2015 -m --external ioredis-5'
+    const bundle = `-f ${format} --transform.target es2015 -m --external ioredis-5`
     expect(await run(body, { bundle })).toMatchObject({ result: 1 })
+  })
+
+  it('has no power of a BigInt, which esbuild turns into a Math.pow() that throws', () => {
+    const sources = globSync(join(ROOT, 'packages/client/src/**/*.ts'))
+    expect(sources.filter((file) => /\dn \*\*|\*\* \d+n/.test(readFileSync(file, 'utf8')))).toEqual([])
   })
 })
