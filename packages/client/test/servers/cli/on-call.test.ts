@@ -26,7 +26,8 @@ const shellOn = (redis: LocalCluster, sentinel: LocalNode, cwd: string) => {
 
 it('who follows the page at night finds the cause, and has the service back', async () => {
   const config = { appendonly: 'yes', 'min-replicas-to-write': '1' }
-  await using redis = await startLocal({ replicas: 2, sentinels: 3, config, password: 'pw', sentinelPassword: 'pw' })
+  const passwords = { password: 'pw', sentinelPassword: 'pw' }
+  await using redis = await startLocal({ replicas: 2, sentinels: 3, downAfterMs: 2500, config, ...passwords })
   const cwd = mkdtempSync(join(tmpdir(), 'on-call-'))
   const [left, ...lost] = redis.sentinels as readonly [LocalNode, ...LocalNode[]]
   const { master } = redis
@@ -62,7 +63,8 @@ it('who follows the page at night finds the cause, and has the service back', as
     await redis.waitHealthy({ timeoutMs: 60_000 })
     expect(shell(address, blockWith('docs/maintenance.md', 'switchover --dry-run'))).toMatchObject({ status: 0 })
     await redis.waitHealthy({ timeoutMs: 60_000 })
-    expect(shell(address, block('status --check &&'))).toMatchObject({ status: 0, stderr: '' })
+    const verified = shell(address, block('status --check &&'))
+    expect(verified, verified.stdout).toMatchObject({ status: 0, stderr: '' })
   } finally {
     rmSync(cwd, { recursive: true })
   }
