@@ -63,14 +63,13 @@ describe('what the pages have a reader type', () => {
     expect(stdout).toContain('BEGIN CERTIFICATE')
   })
 
-  it.each(
-    sessionIn('docs/command-line.md', 'switchmaster master').filter(
-      ({ command }) => !ENDLESS.test(command),
-    ),
-  )('$command', ({ command, printed }) => {
-    const [replica] = redis.replicas as readonly [LocalNode]
-    const { status, stdout } = typed(command.replace(/127\.0\.0\.1:\d+/, at(replica)), redis)
-    expect(status).toBe(command.endsWith('doctor') ? 1 : 0)
-    if (printed.trim() !== '') expect(withoutRate(stdout)).toBe(withoutRate(printed))
-  })
+  it.each(sessionIn('docs/command-line.md', 'switchmaster master').filter(({ command }) => !ENDLESS.test(command)))(
+    '$command',
+    ({ command, printed }) => {
+      const [replica] = redis.replicas as readonly [LocalNode]
+      const { status, stdout } = typed(command.replace(/127\.0\.0\.1:\d+/, at(replica)), redis)
+      expect(status).toBe(command.endsWith('doctor') ? 1 : 0)
+      if (printed.trim() !== '') expect(withoutRate(stdout)).toBe(withoutRate(printed))
+    },
+  )
 })
