@@ -53,15 +53,30 @@ const SERVICE_LINK = /_(SERVICE_(HOST|PORT(_\w+)?)|PORT(_\d+_(TCP|UDP|SCTP)(_\w+
 /** The harness and this repository's tests pass these on to the programs that they start. */
 const OF_THE_HARNESS = /^SWITCHMASTER_(SOURCE_ADDRESS|KIND|HELMS|SERVERS)$/
 
+/** The server scripts read these, and a command or an application on a server may share their environment. */
+const OF_THE_SERVERS: readonly string[] = [
+  'SWITCHMASTER_ADDRESS',
+  'SWITCHMASTER_CLI',
+  'SWITCHMASTER_CPU_MILLICORES',
+  'SWITCHMASTER_HOSTS_FILE',
+  'SWITCHMASTER_NODE_NAME',
+  'SWITCHMASTER_NOTIFICATION_SCRIPT',
+  'SWITCHMASTER_SENTINEL_CONF',
+  'SWITCHMASTER_SERVER',
+]
+
+const isForOthers = (name: string): boolean =>
+  SERVICE_LINK.test(name) || OF_THE_HARNESS.test(name) || OF_THE_SERVERS.includes(name)
+
 /** The names in the environment that are meant for this package, including those that it does not know. */
 const namesIn = (env: Environment): string[] =>
   Object.keys(env)
     .map((name) => name.replace(/^\uFEFF/, ''))
-    .filter((name) => /^SWITCHMASTER_/i.test(name) && !SERVICE_LINK.test(name) && !OF_THE_HARNESS.test(name))
+    .filter((name) => /^SWITCHMASTER_/i.test(name) && !isForOthers(name))
 
 const unknownVariable = (name: string): Error => {
   const rest = name.toUpperCase().slice('SWITCHMASTER'.length)
-  const near = suggest(name, NAMES)
+  const near = suggest(name, [...NAMES, ...OF_THE_SERVERS])
   const meant = near ? [near] : NAMES.filter((known) => known.endsWith(rest) || known.startsWith(`${name}_`))
   const hint = meant.length > 0 ? `did you mean ${meant.join(' or ')}?` : `valid variables are ${NAMES.join(', ')}.`
   return configError(`Unknown environment variable ${name}: ${hint}`)
