@@ -1,9 +1,9 @@
-// Runs the example for Prometheus on the client's page about observability, and reads what Prometheus would.
+// Runs the example for Prometheus on the page about monitoring, and reads what Prometheus would.
 import { match } from 'node:assert'
 import { channel } from 'node:diagnostics_channel'
 import { readFileSync, writeFileSync } from 'node:fs'
 
-const page = readFileSync('node_modules/@switchmaster/client/docs/observability.md', 'utf8')
+const page = readFileSync('node_modules/@switchmaster/client/docs/monitoring.md', 'utf8')
 const [, example] = /```js\n([^`]*exporter-prometheus[^`]*)```/.exec(page)
 writeFileSync('example.mjs', example)
 await import('./example.mjs')

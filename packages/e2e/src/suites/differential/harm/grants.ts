@@ -9,9 +9,9 @@ export type Grant = (typeof GRANTS)[number]
 
 export const PASSWORD = 'secret'
 
-/** The rules come from the client's manual, so that the test follows what users copy. */
+/** The rules come from the manual, so that the test follows what users copy. This suite runs only in the repository. */
 const documentedRules = async (version: number): Promise<string> => {
-  const page = new URL('docs/acl.md', import.meta.resolve('@switchmaster/client/package.json'))
+  const page = new URL('../../../../../../docs/security.md', import.meta.url)
   const start = `ACL SETUSER ${version < 7 ? 'program-6.2' : 'program'} `
   const line = (await readFile(page, 'utf8')).split('\n').find((text) => text.startsWith(start))
   if (line === undefined) throw new HarnessError('OPTIONS_INVALID', `No line of ${page} starts with "${start}".`)
