@@ -191,9 +191,15 @@ const expectFiring = async (context: TestContext, figures: Figures, firing: Reco
       })),
     })),
   }
+  // The client's package has the same file for plain machines, whose series lack the labels of Kubernetes.
+  const unlabelled = one.input_series.map(({ series, values }) => ({
+    series: series.replace(/(namespace="shop"|cluster="orders"),?/g, ''),
+    values,
+  }))
+  const tests = [one, { ...one, name: 'without labels', input_series: unlabelled }]
   await using folder = await mkdtempDisposable(join(tmpdir(), 'switchmaster-alerts-'))
   const file = join(folder.path, 'test.yaml')
-  await writeFile(file, JSON.stringify({ rule_files: [RULES], evaluation_interval: `${STEP_S}s`, tests: [one] }))
+  await writeFile(file, JSON.stringify({ rule_files: [RULES], evaluation_interval: `${STEP_S}s`, tests }))
   const { status, stdout, stderr } = spawnSync(PROMTOOL, ['test', 'rules', file], { encoding: 'utf8' })
   expect(status, stdout + stderr).toBe(0)
 }
