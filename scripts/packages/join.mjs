@@ -1,12 +1,27 @@
-import { cpSync, rmSync, statSync } from 'node:fs'
-import { basename, dirname, relative, sep } from 'node:path'
+import { cpSync, readFileSync, rmSync } from 'node:fs'
+import { basename, dirname, join, relative, sep } from 'node:path'
 import { build } from 'rolldown'
 
 // Runs in the client's folder before it is packed. Three hundred small files take longer to open than to read: `lib`, which is
 // published, has the same in few.
 
-/** The types, and the entry points that check the version of Node.js before they load a bundle. */
-const asTscWroteIt = /\.d\.m?ts$|^dist\/(require|import|otel\/index|base\/(check-node|node-version))\.m?js$/
+/** These check the version of Node.js before they load a bundle, so they stay as tsc wrote them. */
+const UNBUNDLED = ['require.js', 'import.mjs', 'otel/index.js', 'base/check-node.js', 'base/node-version.js']
+
+const ENTRY_TYPES = ['require.d.ts', 'import.d.mts', 'otel/index.d.ts', 'register/index.d.ts']
+
+const RELATIVE_IMPORT = /\b(?:from |import[ (]|require\()['"](\.[^'"]+)\.(m?)js['"]/g
+
+/** `exports` hides every declaration file that the entry points do not import, directly or indirectly. */
+function reachableTypes() {
+  const files = new Set(ENTRY_TYPES)
+  // The loop also visits the files that it adds.
+  for (const file of files) {
+    const code = readFileSync(join('dist', file), 'utf8').replace(/^\s*\/\*\*.*?\*\//gms, '')
+    for (const [, path, m] of code.matchAll(RELATIVE_IMPORT)) files.add(join(dirname(file), `${path}.d.${m}ts`))
+  }
+  return files
+}
 
 /** All packages but the one that tells an older Node.js what `using` means. */
 const packages = /^(?!@oxc-project)[\w@]/
@@ -37,7 +52,7 @@ const isCore = (path) => {
 const codeSplitting = { groups: [{ name: 'core', test: isCore }] }
 
 rmSync('lib', { recursive: true, force: true })
-cpSync('dist', 'lib', { recursive: true, filter: (path) => statSync(path).isDirectory() || asTscWroteIt.test(path) })
+for (const file of [...UNBUNDLED, ...reachableTypes()]) cpSync(join('dist', file), join('lib', file))
 for (const entry of ['index', 'otel/recorders', 'register/index', 'register/install', 'cli/main']) {
   const features = entry === 'index' ? ON_FIRST_USE : []
   const inputs = [[basename(entry), entry], ...features.map((feature) => [feature, feature])]
