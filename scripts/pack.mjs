@@ -11,16 +11,16 @@ if (process.argv.length > 2) {
 }
 
 setUp(toolchain, workspace, build, (env) => {
-  const [client, harness, manifests] = packAll(join(root, 'tarballs'), env).map(installLine)
-  console.log(`To install or upgrade, run the lines that you need in your project, and commit vendor/.
+  packAll(join(root, 'tarballs'), env)
+  console.log(`To install or upgrade, run the lines that you need in your project, and commit the tarballs that they copy there.
 
 # The client
-${client}
+${installLine(root, 'client')}
 
 # The test harness
-${harness}
+${installLine(root, 'e2e')}
 
 # Only for Kubernetes: the installer, which the harness needs on kind
-${manifests}`)
+${installLine(root, 'manifests')}`)
   return env
 })

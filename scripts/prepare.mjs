@@ -1,11 +1,12 @@
 import { renameSync, rmSync } from 'node:fs'
 import { delimiter, join, relative } from 'node:path'
+import { additionsTo, writeFiles } from './packages/additions.mjs'
 import { setUp } from './setup/index.mjs'
 import { root } from './setup/paths.mjs'
 import { runQuietly, SetupError } from './setup/shell.mjs'
 import { isAtLeast } from './setup/version.mjs'
 
-// npm runs this in its own clone when it installs this repository from a git URL. It builds the client, and nothing else.
+// npm runs this in its own clone when it installs this repository from a git URL. It builds only the client's package.
 
 /** The oldest Node.js on which the bundler runs. */
 const OLDEST_NODE = '20.19.0'
@@ -22,6 +23,11 @@ function buildClient(env) {
   const target = join(options.cwd, 'from-git')
   rmSync(target, { recursive: true })
   renameSync(join(options.cwd, 'lib'), target)
+  // `npm pack` in a checkout gets here too, and must not rewrite the pages that somebody is working on.
+  writeFiles(
+    root,
+    [...additionsTo('.')].filter(([path]) => isNpmsClone || path.startsWith('server/')),
+  )
   return env
 }
 

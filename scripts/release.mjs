@@ -1,6 +1,6 @@
-import { readFileSync, rmSync } from 'node:fs'
+import { existsSync, readFileSync, rmSync } from 'node:fs'
 import { join, relative } from 'node:path'
-import { COPIES, manualOf, writeFiles } from './packages/manual.mjs'
+import { additionsTo, writeFiles } from './packages/additions.mjs'
 import { placeOf, withPlace } from './packages/place.mjs'
 import { published } from './packages/published.mjs'
 import { runInForeground } from './run.mjs'
@@ -16,12 +16,12 @@ if (!place) {
 }
 
 const env = setUp(toolchain, workspace, build)
-// Each package copies pages of the others, so all are read before any is changed.
 const changes = published().map(({ folder, manifest }) => {
   const placed = `${JSON.stringify(withPlace(manifest, place, relative(root, folder)), null, 2)}\n`
-  const files = manualOf(folder).set('package.json', placed)
-  const own = [...files.keys()].filter((path) => !path.startsWith(`${COPIES}/`))
-  return { folder, files, before: own.map((path) => [path, readFileSync(join(folder, path))]) }
+  const files = additionsTo(relative(root, folder)).set('package.json', placed)
+  const own = [...files.keys()].filter((path) => existsSync(join(folder, path)))
+  const added = [...files.keys()].map((path) => join(folder, path.split('/')[0])).filter((path) => !existsSync(path))
+  return { folder, files, added, before: own.map((path) => [path, readFileSync(join(folder, path))]) }
 })
 const summary = join(root, 'pnpm-publish-summary.json')
 try {
@@ -30,9 +30,9 @@ try {
   await runInForeground('pnpm', ['publish', '--recursive', '--access', 'public', '--no-git-checks', ...how], env)
   if (!isRehearsal && !process.exitCode) tagAll(JSON.parse(readFileSync(summary, 'utf8')).publishedPackages)
 } finally {
-  for (const { folder, before } of changes) {
+  for (const { folder, added, before } of changes) {
     writeFiles(folder, before)
-    rmSync(join(folder, COPIES), { recursive: true, force: true })
+    for (const path of added) rmSync(path, { recursive: true, force: true })
   }
   rmSync(summary, { force: true })
 }

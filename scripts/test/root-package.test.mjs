@@ -53,7 +53,7 @@ it('no root command has a hook, which npm would run before the set-up has instal
 })
 
 it('the install line of `npm run pack` is quoted for the shell', () => {
-  expect(installLine("/it's $here/switchmaster-e2e-0.1.0.tgz")).toBe(
-    "mkdir -p vendor && cp '/it'\\''s $here/switchmaster-e2e-0.1.0.tgz' vendor/switchmaster-e2e.tgz && npm install --save-dev ./vendor/switchmaster-e2e.tgz",
+  expect(installLine("/it's $here", 'e2e')).toBe(
+    `npm install --save-dev "$(npm pack -s '/it'\\''s $here/tarballs'/*-e2e-*.tgz)"`,
   )
 })

@@ -1,6 +1,6 @@
 import { exec } from 'node:child_process'
 import { once } from 'node:events'
-import { existsSync, globSync } from 'node:fs'
+import { existsSync, globSync, readFileSync } from 'node:fs'
 import { cp, mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
@@ -13,7 +13,6 @@ import { isPromotion, startLocal } from '../../src/index.js'
 import { atNight } from '../rounds.js'
 import { going } from './going.js'
 import { CLONE, installLinesOf, pack, ROOT } from './installed.js'
-import { blockWith } from './typed.js'
 
 const TARBALL_WAYS = ['npm', 'pnpm', ...atNight('yarn')]
 const WAYS = ['git', ...TARBALL_WAYS]
@@ -67,25 +66,32 @@ const installInEmptyProject = async (way: string, line: string): Promise<void> =
   await sh(line, cwd)
 }
 
-const lineWith = (page: string, part: string): string =>
-  blockWith(page, part)
-    .split('\n')
-    .find((line) => line.includes(part)) ?? ''
+const PAGES = globSync('docs/*.md', { cwd: ROOT })
+
+const gitInstallLine = (): string => {
+  const manual = PAGES.map((page) => readFileSync(join(ROOT, page), 'utf8')).join('\n')
+  const [line] = /^npm install .*@git\+file.*/m.exec(manual) ?? []
+  if (line === undefined) throw new Error('The manual has no line that installs from git.')
+  return line
+}
+
+const packageIn = (way: string, name: string): string => join(base, way, 'node_modules/@switchmaster', name)
 
 beforeAll(async () => {
   base = await mkdtemp(join(tmpdir(), 'install-'))
   await once(registry.listen(0, '127.0.0.1'), 'listening')
   // One install for all three printed lines saves time. The night tests run the lines as they are.
-  const copies = pack().map((line) => line.replace(/ && npm install.*/, ''))
-  const printed = [...copies, 'npm install ./vendor/*.tgz'].join(' && ')
+  const tarballs = pack().map((line) => line.slice(line.indexOf('"')))
+  // Only npm takes a bare file name for a path.
+  const paths = tarballs.map((tarball) => `./${tarball}`).join(' ')
   // Yarn has a default registry of its own, and its cache would serve an earlier tarball of the same version.
   const yarnOptions = `--registry ${await sh('npm config get registry', base)} --cache-folder ${join(base, 'cache')}`
   const lines = {
-    git: lineWith('packages/client/README.md', '@git+').replace(CLONE, await snapshot()),
+    git: gitInstallLine().replace(CLONE, await snapshot()),
     // The README installs only the client, and the printed lines add the other packages.
-    npm: ['set -e', installLinesOf('README.md').replace(CLONE, ROOT), printed].join('\n'),
-    pnpm: printed.replace('npm install', 'pnpm add'),
-    yarn: printed.replace('npm install', `${join(ROOT, 'scripts/node_modules/.bin/yarn')} add ${yarnOptions}`),
+    npm: ['set -e', installLinesOf('README.md').replace(CLONE, ROOT), `npm install ${tarballs.join(' ')}`].join('\n'),
+    pnpm: `pnpm add ${paths}`,
+    yarn: `${join(ROOT, 'scripts/node_modules/.bin/yarn')} add ${yarnOptions} ${paths}`,
   }
   const selected = Object.entries(lines).filter(([way]) => WAYS.includes(way))
   const results = await Promise.allSettled(selected.map(([way, line]) => installInEmptyProject(way, line)))
@@ -151,11 +157,43 @@ describe('installed outside the checkout: from git, and from the tarballs with e
     ['npm', 'client'],
     ['npm', 'e2e'],
     ['npm', 'manifests'],
-  ])('%s: every link and picture in the pages of %s leads to a file of that package', (way, name) => {
-    const cwd = join(base, way, 'node_modules/@switchmaster', name)
+  ])('%s: every link and picture in the pages of %s leads to a file of that package', async (way, name) => {
+    const cwd = packageIn(way, name)
     const pages = globSync('**/*.md', { cwd }).filter((page) => !page.startsWith('node_modules/'))
-    expect(pages).toContainEqual(expect.stringContaining('guarantees.md'))
+    expect(pages).toEqual(expect.arrayContaining([...PAGES, 'docs/guarantees.md']))
+    expect(await sh(`find docs -type f ! -name '*.md' ! -name '*.svg'`, cwd)).toBe('')
     expect(pages.flatMap((page) => deadLinks(cwd, page).map((href) => `${page}: ${href}`))).toEqual([])
+  })
+
+  it.each(WAYS)('%s: a copy of server/ has the Compose example and the alerts, and installs the hook', async (way) => {
+    const cwd = join(base, way, 'server')
+    await sh('cp -r node_modules/@switchmaster/client/server .', join(base, way))
+    // npm leaves out or renames a .gitignore.
+    await sh(`diff -r -x .gitignore -x alerts.yaml -x dashboard.json . ${base}/clone/examples/compose`, cwd)
+    for (const name of ['alerts.yaml', 'dashboard.json'])
+      await sh(`diff ${name} ${ROOT}/packages/manifests/kustomize/components/metrics`, cwd)
+    expect(await sh(`find . -name '*.sh' ! -perm -100`, cwd)).toBe('')
+    const env = 'REDIS_PASSWORD=a REDIS_SENTINEL_PASSWORD=b MASTER="127.0.0.1 6379"'
+    expect(await sh(`${env} ./configure.sh sentinel written.conf && cat written.conf`, cwd)).toMatch(
+      /^sentinel notification-script mymaster .*server\/scripts\/failover-hook\.sh/m,
+    )
+  })
+
+  it.each(['git', 'npm'])('%s: the client has exactly the declaration files that the compiler reads', async (way) => {
+    const cwd = join(base, way)
+    const imports = ['', '/otel', '/register'].map((entry) => `import '@switchmaster/client${entry}'\n`).join('')
+    const files = ['types.mts', 'types.cts']
+    for (const file of files) await writeFile(join(cwd, file), imports)
+    const compilerOptions = {
+      module: 'nodenext',
+      types: ['node'],
+      typeRoots: [`${ROOT}/node_modules/@types`],
+      paths: { '@opentelemetry/api': [`${ROOT}/packages/client/node_modules/@opentelemetry/api`] },
+    }
+    await writeFile(join(cwd, 'tsconfig.json'), JSON.stringify({ files, compilerOptions }))
+    const listed = await sh(`${ROOT}/node_modules/.bin/tsc --noEmit --listFiles`, cwd)
+    const read = listed.match(/(?<=@switchmaster\/client\/).*/g) ?? []
+    expect(globSync('**/*.d.{ts,mts}', { cwd: packageIn(way, 'client') }).sort()).toEqual(read.toSorted())
   })
 
   it('a program in each project writes through a killed master', async () => {

@@ -12,8 +12,7 @@ const explainMissingPeer = (error: unknown): unknown => {
     [
       'The Kubernetes driver needs the optional peer dependencies @kubernetes/client-node and @switchmaster/manifests.',
       'Run `npm run pack` in a clone of Switchmaster, and then in your project:',
-      '  mkdir -p vendor && cp /path/to/switchmaster/tarballs/*-manifests-*.tgz vendor/switchmaster-manifests.tgz',
-      '  npm install --save-dev ./vendor/switchmaster-manifests.tgz @kubernetes/client-node@2',
+      '  npm install --save-dev "$(npm pack -s /path/to/switchmaster/tarballs/*-manifests-*.tgz)" @kubernetes/client-node@2',
     ].join('\n'),
     error,
   )
