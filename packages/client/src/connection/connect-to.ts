@@ -4,8 +4,10 @@ import { afterReading } from '../base/clock.js'
 import type { SwitchmasterError } from '../base/errors.js'
 import { sleep } from '../base/sleep.js'
 import { markLoaded } from '../ioredis/input.js'
+import { isReset } from '../sentinels/errors.js'
 import { healthOf } from '../sentinels/replica-health.js'
 import { rememberServer } from '../server/description.js'
+import { ClosedError } from '../server/exchange.js'
 import { askForClient, type Interview, interviewOn } from '../server/role.js'
 import { type Endpoint, SideConnection } from '../server/side-connection.js'
 import { type Access, permissionsOn } from './access.js'
@@ -22,6 +24,9 @@ const DEMOTED_PATIENCE_MS = 3000
 
 /** The errors which say that the master is a replica now. */
 const demotions = new WeakSet<object>()
+
+const wasClosed = (error: unknown): boolean =>
+  error instanceof Error && (error.cause instanceof ClosedError || isReset(error.cause))
 
 type NodeAccess = Pick<Access, 'settings' | 'watch'>
 
@@ -90,12 +95,14 @@ const verify = async (connection: SideConnection, access: NodeAccess, signal: Ab
  * error, or with the reason that `cancel` was given.
  */
 export const connectTo = async (target: Address, access: NodeAccess, cancel: AbortController): Promise<Socket> => {
-  const { clock, probesReplicas } = access.settings
+  const { clock, probesReplicas, role } = access.settings
   if (access.watch.willDisconnect(target)) await access.watch.disconnected(target, cancel.signal)
   for (let waitedMs = 0; ; waitedMs += DEMOTED_RETRY_MS) {
     try {
       return await attempt(target, access, cancel)
     } catch (error) {
+      // A demotion closes new connections, perhaps before the sentinels' news has arrived. A second attempt shows the role.
+      if (role === 'master' && !probesReplicas && waitedMs === 0 && wasClosed(error)) continue
       if (probesReplicas || waitedMs >= DEMOTED_PATIENCE_MS || !demotions.has(error as object)) throw error
     }
     // In a planned failover the master is demoted before every client knows its successor. That news aborts with MOVED.

@@ -2,6 +2,13 @@ import type { Socket } from 'node:net'
 import { decodingListener } from '../ioredis/decoder.js'
 import { encodeText } from '../ioredis/encoder.js'
 
+/** The connection ended before all replies had arrived. */
+export class ClosedError extends Error {
+  constructor() {
+    super('the connection was closed')
+  }
+}
+
 /** Commands that are sent in one write. */
 export type Commands = ReadonlyArray<readonly string[]>
 
@@ -26,7 +33,7 @@ export const replyReader = (
 export const exchange = (socket: Socket, commands: Commands, signal: AbortSignal): Promise<unknown[]> =>
   new Promise((resolve, reject) => {
     signal.throwIfAborted()
-    if (socket.destroyed) throw new Error('the connection was closed')
+    if (socket.destroyed) throw new ClosedError()
     const replies: unknown[] = []
     const collect = (reply: unknown) => {
       if (replies.push(reply) < commands.length) return
@@ -41,7 +48,7 @@ export const exchange = (socket: Socket, commands: Commands, signal: AbortSignal
     const onData = replyReader(collect, fail)
     // A server that turns a connection away (`-DENIED`, `-ERR max number of clients reached`) says so, and hangs up.
     const lost = (error: Error) => fail(replies.length === 1 && replies[0] instanceof Error ? replies[0] : error)
-    const onClose = () => lost(new Error('the connection was closed'))
+    const onClose = () => lost(new ClosedError())
     const onAbort = () => fail(signal.reason)
     const settle = () => {
       signal.removeEventListener('abort', onAbort)

@@ -10,14 +10,16 @@ import { Permissions } from '../../../src/server/permissions.js'
 let server: Server
 afterEach(() => server.close())
 
+const MASTER = '*2\r\n$4\r\nrole\r\n$6\r\nmaster\r\n'
 const UNKNOWN = "-ERR unknown command 'ROLE', with args beginning with: \r\n"
 const NOT_TOLD = '-NOPERM this user has no permissions\r\n'.repeat(4)
 
 /** A master without the command ROLE (`rename-command`), whose answer to HELLO is this one. */
-const withoutRole = async (hello: string) => {
+const withoutRole = async (hello: string, closedConnections = 0) => {
   const peers: Socket[] = []
   server = createServer((peer) => {
     peers.push(peer)
+    if (peers.length <= closedConnections) return void peer.destroy()
     peer.on('data', (data) => peer.write(String(data).includes('ROLE') ? UNKNOWN + hello + NOT_TOLD : hello))
   }).listen(0, '127.0.0.1')
   await once(server, 'listening')
@@ -52,7 +54,7 @@ const withoutRole = async (hello: string) => {
 }
 
 it('HELLO tells the role of a server on which ROLE was renamed', async () => {
-  const { connected } = await withoutRole('*2\r\n$4\r\nrole\r\n$6\r\nmaster\r\n')
+  const { connected } = await withoutRole(MASTER)
   const socket = await connected
   expect(socket.destroyed).toBe(false)
   socket.destroy()
@@ -63,4 +65,17 @@ it('a node that does not say what it is costs no connection', async () => {
   await expect(connected).rejects.toMatchObject({ code: 'MASTER_UNREACHABLE' })
   const [peer] = peers
   if (peer && !peer.closed) await once(peer, 'close')
+})
+
+it('a master that closes the connection during the handshake gets a second attempt', async () => {
+  const { connected, peers } = await withoutRole(MASTER, 1)
+  const socket = await connected
+  socket.destroy()
+  expect(peers).toHaveLength(2)
+})
+
+it('a master that closes every connection gets no third attempt', async () => {
+  const { connected, peers } = await withoutRole(MASTER, Infinity)
+  await expect(connected).rejects.toMatchObject({ code: 'MASTER_UNREACHABLE' })
+  expect(peers).toHaveLength(2)
 })

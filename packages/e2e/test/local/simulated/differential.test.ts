@@ -20,7 +20,7 @@ it('gives a seed the same trace alone and behind another', async ({ signal }) =>
 })
 
 it.for([
-  ['default', '8,16,26,80,130', /[1-9]\d* commands held, [1-9]\d* refused/],
+  ['default', '8,16,26,80,130,181', /[1-9]\d* commands held, [1-9]\d* refused/],
   ['combined-faults', '1,4', /partition [1-9]\d* commands in flight, [1-9]/],
 ] as const)('finds no difference in the mode %s', async ([mode, seeds, coverage], { signal }) => {
   const { code, output } = await runDifferential(
