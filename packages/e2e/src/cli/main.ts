@@ -10,10 +10,6 @@ interface Subcommand {
 
 /** Each command is loaded only when it is called, so that a typo is reported without delay. */
 const COMMANDS: Readonly<Record<string, Subcommand>> = {
-  up: {
-    description: 'run a local cluster until Ctrl-C, and print its variables',
-    run: async (args) => runProgram((await import('./up.js')).starting, args),
-  },
   list: {
     description: 'list the scenarios and clients',
     run: async (args) => runProgram((await import('./list.js')).listing, args),

@@ -7,7 +7,6 @@ import { fieldTesting } from '../../../src/cli/field.js'
 import { judging } from '../../../src/cli/judge.js'
 import { listing } from '../../../src/cli/list.js'
 import { running } from '../../../src/cli/run.js'
-import { starting } from '../../../src/cli/up.js'
 
 const root = fileURLToPath(new URL('../../../../../', import.meta.url))
 
@@ -18,7 +17,6 @@ const PROGRAMS = {
   judge: judging,
   explore: exploring,
   field: fieldTesting,
-  up: starting,
 }
 
 /** What stands behind the command where a page says what to type; two of the root's commands are the same. */
