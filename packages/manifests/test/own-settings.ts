@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto'
 /** The password of the user `shop`. */
 export const OF_SHOP = 'for-the-shop'
 
-/** The user is that of docs/configuration.md. */
+/** The user is that of docs/security.md. */
 export const REDIS_CONF: string = `
 maxmemory 100mb
 save 900 1

@@ -30,7 +30,7 @@ afterAll(async () => {
   await rm(folder, { recursive: true, force: true })
 })
 
-/** As docs/configuration.md has it. */
+/** As docs/security.md has it. */
 const byName =
   (names: Readonly<Record<string, string>>) =>
   (host: string, certificate: PeerCertificate): Error | undefined =>

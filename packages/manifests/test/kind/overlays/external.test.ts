@@ -18,7 +18,7 @@ test('external: a program outside of Kubernetes writes, and follows a switchover
   const kubeconfig = inject('kubeconfig')
   await using space = await openNamespace(openApi(kubeconfig), kubeconfig, { name: 'external' })
   await inOwnFolder(async (folder, kustomize) => {
-    // As docs/networking.md tells: the Services first, then everything, which announces where they lead.
+    // As docs/kubernetes.md tells: the Services first, then everything, which announces where they lead.
     await writeFile(join(folder, 'kustomization.yaml'), kustomization(kustomize))
     await writeFile(join(folder, 'external.env'), '')
     await space.kubectl('apply', '-k', folder, '-l', 'switchmaster.dev/external')

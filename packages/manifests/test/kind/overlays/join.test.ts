@@ -52,7 +52,7 @@ interface Old {
   readonly objects: readonly string[]
 }
 
-/** As docs/migration.md tells, under twenty writers. */
+/** As docs/existing-cluster.md tells, under twenty writers. */
 const moveFrom = async ({ namespace, service, client, env, objects }: Old): Promise<void> => {
   const writers = await client.write({ env })
   await writers.acknowledge(500)

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 
 /**
- * The commands of each step, in the order of docs/server-scripts.md#moving-a-master. Catching up and verifying only read,
+ * The commands of each step, in the order of SCRIPTS.md#moving-a-master. Catching up and verifying only read,
  * so a death during them leaves the same state as one before the next step.
  */
 const COMMANDS = {
