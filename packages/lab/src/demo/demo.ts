@@ -1,7 +1,6 @@
 import { createRequire } from 'node:module'
 import { type LocalCluster, startLocal } from '@switchmaster/e2e'
 import { duration, paint, WRITERS, wrap } from '@switchmaster/e2e/internal'
-import { DOWN_AFTER_MS, MIN_REPLICAS } from '../recommended.js'
 import { FAULTS, type Fault } from './faults.js'
 import type { DemoOptions } from './options.js'
 import { type RoundResult, runRound } from './round.js'
@@ -10,14 +9,16 @@ import { conclusion, type Round, summary } from './summary.js'
 
 const IOREDIS: string = createRequire(import.meta.url)('ioredis/package.json').version
 
-const SETTINGS = Object.entries({ 'down-after-milliseconds': DOWN_AFTER_MS, ...MIN_REPLICAS.config }).map((setting) =>
-  setting.join(' '),
-)
+const IS_LINUX = process.platform === 'linux'
+
+const SERVERS = IS_LINUX
+  ? 'These are the recommended servers, with persistence and the server scripts, which help every client.'
+  : 'These are plain servers with the recommended settings, because the server scripts need Linux.'
 
 const start = async ({ screen, signal }: DemoOptions, network: 'direct' | 'proxied'): Promise<LocalCluster> => {
   screen.live(paint('dim', 'starting 1 master, 2 replicas and 3 sentinels ...'))
   const since = performance.now()
-  const cluster = await startLocal({ replicas: 2, sentinels: 3, downAfterMs: DOWN_AFTER_MS, network, ...MIN_REPLICAS })
+  const cluster = await startLocal({ recommended: true, hooks: IS_LINUX, network })
   if (signal.aborted) await cluster.close()
   signal.throwIfAborted()
   screen.live()
@@ -36,11 +37,11 @@ const runPartition = async (fault: Fault, options: DemoOptions): Promise<RoundRe
 export const demo = async (options: DemoOptions): Promise<void> => {
   const { screen, unicode } = options
   const since = performance.now()
-  const faults = FAULTS.filter(({ partitionMs }) => partitionMs === undefined || process.platform === 'linux')
+  const faults = FAULTS.filter(({ partitionMs }) => partitionMs === undefined || IS_LINUX)
   await using cluster = await start(options, 'direct')
   const introduction =
-    `The servers have the recommended settings: ${SETTINGS.join(', ')}. Three clients each run ${WRITERS} writers through ` +
-    `${faults.length} faults: Switchmaster with its defaults, Switchmaster with durable: true, and ioredis ${IOREDIS} with its defaults.`
+    `${SERVERS} Three clients each run ${WRITERS} writers through ${faults.length} faults: Switchmaster with durable: true, Switchmaster with its ` +
+    `defaults, and ioredis ${IOREDIS} with its defaults. A tuned ioredis does better; docs/benchmarks.md compares that.`
   screen.print(...wrap(introduction, screen.width))
   if (faults.length < FAULTS.length) screen.print('The network partition is skipped, because it needs Linux.')
   const rounds: Round[] = []
@@ -52,5 +53,10 @@ export const demo = async (options: DemoOptions): Promise<void> => {
   screen.print('', paint('dim', legend(unicode)), '', ...summary(rounds, screen.width), '')
   await cluster.close()
   screen.print(paint('dim', `Finished in ${duration(performance.now() - since)}. All servers have been stopped.`))
-  screen.print('', ...wrap(conclusion(rounds), screen.width).map((line) => paint('bold', line)))
+  screen.print(
+    '',
+    ...conclusion(rounds)
+      .flatMap((line) => wrap(line, screen.width))
+      .map((line) => paint('bold', line)),
+  )
 }

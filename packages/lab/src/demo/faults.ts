@@ -29,11 +29,10 @@ export interface Fault extends MasterFault<LocalCluster> {
 
 export const FAULTS: readonly Fault[] = [
   {
-    name: 'planned failover',
+    name: 'planned',
     title: 'Planned failover',
     action: 'SENTINEL FAILOVER',
-    // The sentinels let a healthy old master go on for 11 s before they turn it into a replica.
-    observeMs: 12_000,
+    observeMs: 8_000,
     ...plannedFailover(),
   },
   {

@@ -33,8 +33,8 @@ export const lineUp = (
     const key = `${occasion}:ioredis`
     return {
       contenders: [
-        contender,
         openOurs('durable: true', durable).contender,
+        contender,
         new Contender('ioredis', key, ioredis.open({ env, key }), home),
       ],
       topology,

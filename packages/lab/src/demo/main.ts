@@ -5,7 +5,7 @@ import { demo } from './demo.js'
 
 const USAGE = `Usage: npm run demo [-- --quick]
 
-Starts a local Redis Sentinel cluster and compares the downtime and data loss of Switchmaster and ioredis in
+Starts the recommended servers locally and compares the downtime and data loss of Switchmaster and ioredis in
 a planned failover, a crash, a frozen master and a network partition.
 
   --quick   observe each fault for at most 6 s

@@ -8,14 +8,16 @@ export interface Outcome {
   readonly gapMs: number
   /** False if the client was still failing or waiting when the observation ended: `gapMs` is then a lower bound. */
   readonly ended: boolean
-  readonly acknowledged: number
+  readonly repeated: number
+  /** Writes that were still waiting when the observation ended do not count. */
+  readonly rejected: number
   /** The ids of writes that were acknowledged, and are gone. */
   readonly lost: ReadonlySet<string>
 }
 
 /** Compares the replies that a client received with the final data. Pauses of the warm-up, before `faultAt`, do not count. */
 export const outcomeOf = (client: string, history: History, final: FinalState, faultAt: number): Outcome => {
-  const { acknowledged, lost } = accountFor(history, final)
+  const { lost, repeated } = accountFor(history, final)
   // Replies that arrive while the writers drain still end a gap.
   const lastAckAt = history.ops.reduce((at, op) => (op.outcome === 'ok' ? Math.max(at, op.tDone) : at), faultAt)
   const stoppedAt = Math.max(history.stoppedAt, lastAckAt)
@@ -26,7 +28,8 @@ export const outcomeOf = (client: string, history: History, final: FinalState, f
     client,
     gapMs: to - from,
     ended: !isOutage,
-    acknowledged,
+    repeated: repeated.length,
+    rejected: history.ops.filter(({ outcome, tDone }) => outcome !== 'ok' && tDone < history.stoppedAt).length,
     lost: new Set(lost.map(({ id }) => id)),
   }
 }

@@ -54,34 +54,30 @@ const rowsOf = (output: string): readonly (readonly string[])[] => {
   return lines.slice(rule + 1, rule + 13).map((line) => line.trim().split(/ {2,}/))
 }
 
-it('the demo shows three clients through four faults, ends with a table and a sentence, and leaves nothing', async () => {
+it('the demo shows three clients through four faults, ends with a table and their totals, and leaves nothing', async () => {
   const { child, output } = startDemo('--quick')
   const [code] = await once(child, 'close')
   expect(code, output()).toBe(0)
-  const figures = [expect.stringMatching(/^(\d.* m?s|over \d\.\d\d s)$/), ...Array(3).fill(expect.any(String))]
-  const durable = [
-    'durable: true',
-    expect.stringMatching(/^\d.* m?s$/),
-    expect.any(String),
-    '0',
-    expect.stringMatching(/^0/),
-  ]
+  const figures = [expect.stringMatching(/^(\d.* m?s|over \d\.\d\d s)$/), ...Array(4).fill(expect.any(String))]
+  const durable = ['durable: true', expect.stringMatching(/^\d.* m?s$/), '0', '0', '0', expect.stringMatching(/^0/)]
   expect(rowsOf(output())).toEqual(
-    ['planned failover', 'kill -9', 'frozen master', 'partition'].flatMap((fault) => [
-      [fault, 'switchmaster', ...figures],
-      durable,
+    ['planned', 'kill -9', 'frozen master', 'partition'].flatMap((fault) => [
+      [fault, ...durable],
+      ['switchmaster', ...figures],
       ['ioredis', ...figures],
     ]),
   )
-  const [lost = 0, atLeast = 0, atMost = atLeast] = (rowsOf(output())[9] ?? [])
+  const [lost = 0, atLeast = 0, atMost = atLeast] = (rowsOf(output())[10] ?? [])
     .slice(-2)
     .flatMap((cell) => cell.replaceAll(',', '').split('-').map(Number))
   expect(atLeast, output()).toBeGreaterThan(0)
   expect(lost).toBeGreaterThanOrEqual(atLeast)
   expect(lost).toBeLessThanOrEqual(atMost)
-  expect(rowsOf(output())[0]?.slice(-2), 'lost and reported in the planned failover').toEqual(['0', '0'])
+  expect(rowsOf(output())[1]?.slice(-2), 'lost and reported in the planned failover').toEqual(['0', '0'])
   expect(output()).toMatch(/Network partition.*lease-expired.*the network is restored.*lease-renewed/s)
-  expect(output().replace(/\s+/g, ' ')).toMatch(/min-replicas-to-write 1.* with durable: true it lost none\. $/)
+  expect(output().replace(/\s+/g, ' ')).toMatch(
+    /the recommended servers.* With durable: true, Switchmaster lost 0 writes.* ioredis lost [^.]*\. $/,
+  )
   expect(output()).not.toContain('\x1b')
   expect(output()).not.toContain('SWITCHMASTER_PLAIN_IOREDIS')
   expect(await whatIsLeft()).toEqual([])

@@ -53,7 +53,12 @@ it('the demo calls a master replaced only after the announcement', () => {
 
 it('the demo concludes with what each client lost and reported in all rounds', () => {
   const round = (losses: Record<string, number>, reports: object[] = []) => ({
-    outcomes: Object.entries(losses).map(([client, size]) => ({ client, lost: { size } })),
+    outcomes: Object.entries(losses).map(([client, size]) => ({
+      client,
+      lost: { size },
+      repeated: size && 1,
+      rejected: size && 20,
+    })),
     reports,
   })
   const rounds = [
@@ -62,7 +67,16 @@ it('the demo concludes with what each client lost and reported in all rounds', (
       { client: 'switchmaster', atLeast: 238, atMost: 240 },
     ]),
   ]
-  expect(conclusion(rounds as never)).toBe(
-    'In these 2 faults, ioredis lost 4,900 acknowledged writes, Switchmaster lost 240 (it reported 238-240), and with durable: true it lost none.',
-  )
+  expect(conclusion(rounds as never)).toEqual([
+    'With durable: true, Switchmaster lost 0 writes, repeated 0 and rejected 0.',
+    'With its defaults, it lost 240 writes (it reported 238-240), repeated 1 and rejected 20.',
+    'ioredis lost 4,900 writes, repeated 2 and rejected 40.',
+  ])
+})
+
+it('the demo counts repeated and rejected writes, but not those that it stopped waiting for', () => {
+  const ops = [op(10), op(2000, 'fail'), op(3000, 'unknown'), unanswered]
+  const final = { survivors: ['ok-10', 'ok-10'] } as unknown as FinalState
+  const outcome = outcomeOf('client', { startedAt: 0, stoppedAt: STOPPED_AT, ops }, final, FAULT_AT)
+  expect(outcome).toMatchObject({ repeated: 1, rejected: 2 })
 })
