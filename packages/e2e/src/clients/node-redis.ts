@@ -14,21 +14,33 @@ const atMost = async (ms: number, promise: Promise<unknown>): Promise<void> => {
   patience.abort()
 }
 
+interface NodeRedisOptions {
+  readonly scanInterval?: number
+  readonly sentinelClientOptions?: {
+    readonly pingInterval: number
+    readonly socket: { readonly socketTimeout: number }
+  }
+}
+
 /** The Sentinel client of node-redis with these options. */
-export const nodeRedisWith = (label: string, extra: { readonly scanInterval?: number }): ClientAdapter => ({
+export const nodeRedisWith = (label: string, extra: NodeRedisOptions): ClientAdapter => ({
   name: label,
   open: ({ env, key }) => {
     // Not before: it takes longer to load than all the rest, and most who use the harness bring a client of their own.
     const { createSentinel } = require('redis') as typeof import('redis')
     const settings = settingsFrom(env)
     const { sentinels, name, sentinelPassword, tls } = settings
-    const socket = tls ? { socket: { tls: true as const, ...tls } } : {}
+    const socket = tls ? { tls: true as const, ...tls } : {}
     const sentinel = createSentinel({
       ...extra,
       name,
       sentinelRootNodes: [...sentinels],
-      nodeClientOptions: { ...socket, ...userOf(settings) },
-      sentinelClientOptions: { ...socket, ...(sentinelPassword === undefined ? {} : { password: sentinelPassword }) },
+      nodeClientOptions: { socket, ...userOf(settings) },
+      sentinelClientOptions: {
+        ...extra.sentinelClientOptions,
+        socket: { ...socket, ...extra.sentinelClientOptions?.socket },
+        ...(sentinelPassword === undefined ? {} : { password: sentinelPassword }),
+      },
     })
     sentinel.on('error', () => {})
     const ready = observed(sentinel.connect().then(() => {}))

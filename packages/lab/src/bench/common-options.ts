@@ -25,7 +25,7 @@ export interface ScenarioSet<Kind extends string> {
 export const readCommonOptions = <Kind extends string>(
   { runs, only, json }: { readonly runs: string; readonly only?: readonly string[]; readonly json?: string },
   kinds: readonly Kind[],
-  sets: Readonly<Record<string, ScenarioSet<Kind>>>,
+  sets: Readonly<Record<string, Pick<ScenarioSet<Kind>, 'kinds'>>>,
 ): CommonOptions<Kind> => {
   const measurable = (name: string): Kind => {
     const kind = kinds.find((candidate) => candidate === name)

@@ -9,7 +9,7 @@ KEEP_CLUSTER select the kind cluster, as in npm run test:kind.
 
   --runs N     runs per scenario (default: 10)
   --only NAME  run only this scenario; repeatable: ${KINDS.join(', ')}
-               or one of the sets of scenarios in docs/benchmark-details.md: ${Object.keys(KIND_SETS).join(', ')}
+               or one of the sets of scenarios in docs/benchmarks.md: ${Object.keys(KIND_SETS).join(', ')}
   --json FILE  also write every measured value to this file
 `
 

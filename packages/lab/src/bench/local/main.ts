@@ -1,6 +1,5 @@
 #!/usr/bin/env node
 import { WRITERS } from '@switchmaster/e2e/internal'
-import { DOWN_AFTER_MS } from '../../recommended.js'
 import { type Results, runBenchmark } from '../run-benchmark.js'
 import { readEnvironment } from './environment.js'
 import { CLIENTS_COMPARED } from './jobs/metrics.js'
@@ -9,6 +8,7 @@ import { estimate, schedule } from './jobs/schedule.js'
 import { machineSummary } from './lost-machine/summary.js'
 import { showTable } from './measuring/result-table.js'
 import { type BenchOptions, readOptions, USAGE } from './options.js'
+import { DOWN_AFTER_MS } from './setup/cluster.js'
 import { comparisonTable, ratesTable, throughputCases } from './speed/throughput-report.js'
 
 const measure = async (plan: BenchOptions, say: (line: string) => void, signal: AbortSignal): Promise<Results> => {

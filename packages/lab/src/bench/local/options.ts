@@ -1,7 +1,7 @@
 import { parseArgs } from 'node:util'
 import { wholeNumber } from '@switchmaster/e2e/internal'
 import { COMMON_FLAGS, type CommonOptions, readCommonOptions } from '../common-options.js'
-import { KINDS, type Kind, SETS } from './jobs/job.js'
+import { GROUPS, KINDS, type Kind, SETS } from './jobs/job.js'
 import type { Plan } from './jobs/schedule.js'
 import { CLIENTS, clientCalled, KNOWN } from './setup/clients.js'
 import { PEERS, peerCalled } from './speed/contestants.js'
@@ -15,7 +15,8 @@ Compares Redis clients on a local Redis Sentinel cluster.
   --rounds N      rounds per run, where clients take turns (default: depends on the scenario)
   --client NAME   measure only this client; repeatable: ${KNOWN.map(({ name }) => name).join(', ')}
   --only NAME     run only this scenario; repeatable: ${KINDS.join(', ')}
-                  or one of the sets of scenarios in docs/benchmark-details.md: ${Object.keys(SETS).join(', ')}
+                  or one of the sets of scenarios in docs/benchmarks.md: ${Object.keys(SETS).join(', ')}
+                  or a group of scenarios: ${Object.keys(GROUPS).join(', ')}
   --row NAME      measure only this row of the throughput scenario; repeatable: ${ROWS.map(({ name }) => name).join(', ')}
   --peer NAME     compare throughput with this peer only; repeatable: ${PEERS.join(', ')}
   --failovers N   number of failovers in the soak scenario (default: 200)
@@ -44,7 +45,7 @@ export const readOptions = (args: readonly string[]): BenchOptions | undefined =
   if (values.help) return undefined
   const only = values.only ?? (values.row || values.peer ? ['throughput'] : DEFAULT_KINDS)
   return {
-    ...readCommonOptions({ ...values, only }, KINDS, SETS),
+    ...readCommonOptions({ ...values, only }, KINDS, { ...SETS, ...GROUPS }),
     ...(values.rounds !== undefined && { rounds: wholeNumber('rounds', values.rounds) }),
     ...(values.row && { rows: values.row.map((name) => rowCalled(name).name) }),
     ...(values.peer && { peers: values.peer.map(peerCalled) }),

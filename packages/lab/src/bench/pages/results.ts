@@ -5,7 +5,7 @@ import type { KindSetName } from '../kind/metrics.js'
 import type { Environment } from '../local/environment.js'
 import type { Kind, SetName } from '../local/jobs/job.js'
 import type { Run } from '../local/jobs/run-jobs.js'
-import { DURABLE, FENCED, OURS, PLAIN, POLLING, TUNED, WITH_TIMEOUTS, WITH_WAIT } from '../local/setup/clients.js'
+import { DURABLE, OURS, PLAIN, POLLING, TIMEOUT_VARIANTS, TUNED, WITH_WAIT } from '../local/setup/clients.js'
 import type { Machine } from '../machine.js'
 import { showValue } from '../show-value.js'
 
@@ -25,11 +25,6 @@ export interface LocalResults extends Results, Environment {
 /** The result file of each set of scenarios. */
 export type ResultSets = Readonly<Record<SetName, LocalResults>>
 
-/** The figures of all faults on plain servers, from both files that have some. */
-export const faultsOf = ({ published, losses }: ResultSets): Figures => ({
-  figures: [...published.figures, ...losses.figures],
-})
-
 export interface KindResults extends Results, Machine {
   readonly kinds: readonly string[]
   readonly kubernetes: string
@@ -38,33 +33,41 @@ export interface KindResults extends Results, Machine {
 export type KindResultSets = Readonly<Record<KindSetName, KindResults>>
 
 /** The names of the clients in the pages, in the order of the rows. */
-export const LABELS: Readonly<Record<string, string>> = {
-  [OURS]: 'Switchmaster',
+const LABELS: Readonly<Record<string, string>> = {
   [DURABLE]: 'Switchmaster, durable',
-  [FENCED]: 'Switchmaster, fence',
+  [OURS]: 'Switchmaster',
   [PLAIN]: 'ioredis',
   [TUNED]: 'ioredis, tuned',
-  [WITH_WAIT]: 'ioredis, tuned + WAIT',
-  [WITH_TIMEOUTS]: 'ioredis, tuned + timeouts',
+  [WITH_WAIT]: 'ioredis, tuned, WAIT',
   'iovalkey-tuned': 'iovalkey, tuned',
   'node-redis': 'node-redis',
   [POLLING]: 'node-redis, tuned',
 }
 
-export const labelOf = (client: string): string => LABELS[client] ?? client
+/** No scenario has a tuned peer both with and without timeouts, so the pages treat the two as one client. */
+const baseOf = (client = ''): string =>
+  Object.keys(TIMEOUT_VARIANTS).find((name) => TIMEOUT_VARIANTS[name] === client) ?? client
+
+export const labelOf = (client: string): string => LABELS[baseOf(client)] ?? client
 
 /** Every client that has this metric, so that a page cannot leave one out. */
 export const clientsOf = ({ figures }: Figures, metric: string): readonly string[] => {
   const order = Object.keys(LABELS)
   const clients = figures.flatMap((figure) => (figure.metric === metric && figure.client ? [figure.client] : []))
-  return clients.sort((a, b) => order.indexOf(a) - order.indexOf(b))
+  return clients.sort((a, b) => order.indexOf(baseOf(a)) - order.indexOf(baseOf(b)))
 }
 
 export const figureOf = ({ figures }: Figures, metric: string, client?: string): Figure => {
-  const figure = figures.find((one) => one.metric === metric && one.client === client)
+  const figure = figures.find((one) => one.metric === metric && baseOf(one.client) === baseOf(client))
   if (figure) return figure
   throw new Error(`The result file has no ${metric}${client ? ` for ${client}` : ''}. Run its whole set of scenarios.`)
 }
+
+/** A count, summed over all runs of these scenarios. A median would hide what happens only in a few runs. */
+export const totalOf = (results: Figures, scenarios: readonly string[], impact: string, client?: string): number =>
+  scenarios
+    .flatMap((name) => figureOf(results, `${name}-${impact}`, client).values)
+    .reduce<number>((sum, value) => sum + (value ?? 0), 0)
 
 /** The cells of one column in the stored table of a scenario. */
 export const columnOf = ({ all }: LocalResults, kind: Kind, heading: string): readonly string[] => {

@@ -1,119 +1,174 @@
+import { count } from '@switchmaster/e2e/internal'
 import type { Metric } from '../benchmark.js'
-import type { FaultKind } from '../local/faults/scenarios.js'
 import { SIZED_SCENARIOS } from '../local/full-size/full-size.js'
-import { SETS } from '../local/jobs/job.js'
+import { type Kind, RECOMMENDED_FAULTS, SETS } from '../local/jobs/job.js'
 import { MACHINE_KINDS, MACHINE_SCENARIOS } from '../local/lost-machine/scenarios.js'
 import { electionsOf } from '../local/lost-machine/summary.js'
-import { markdownTable } from '../local/measuring/result-table.js'
-import { DURABLE, OURS, PACKAGES, POLLING, TUNED, WITH_WAIT } from '../local/setup/clients.js'
+import { ratioOf } from '../local/measuring/interleave.js'
+import { markdownTable, showRatio } from '../local/measuring/result-table.js'
+import { PACKAGES } from '../local/setup/clients.js'
+import { compare, medianTurn, throughputCases } from '../local/speed/throughput-report.js'
+import { DEFAULTS, rowCalled } from '../local/speed/throughput-rows.js'
 import {
   clientsOf,
+  columnOf,
   type Figures,
-  faultsOf,
   figureOf,
   type KindResultSets,
+  type LocalResults,
   labelOf,
   medianAndWorst,
-  type ResultSets,
-  type Results,
   show,
+  totalOf,
 } from './results.js'
 
-type Column = readonly [heading: string, metric: string, unit: Metric['unit']]
+const COUNTS = { Lost: 'lost', Repeated: 'repeated', Rejected: 'errors' } as const
 
-const byClient = (results: Figures, columns: readonly [Column, ...Column[]], label = labelOf): string =>
+export const COUNT_HEADINGS: readonly string[] = Object.keys(COUNTS)
+
+/** The cells under {@link COUNT_HEADINGS}. */
+export const countsOf = (results: Figures, scenarios: readonly string[], client: string): readonly string[] =>
+  Object.values(COUNTS).map((impact) => count(totalOf(results, scenarios, impact, client)))
+
+const downtimeOf = (results: Figures, scenario: string, client: string): string =>
+  medianAndWorst(figureOf(results, `${scenario}-downtime`, client), 'ms')
+
+export const recommendedTable = (results: Figures): string =>
   markdownTable(
-    ['Client', ...columns.map(([heading]) => heading)],
-    clientsOf(results, columns[0][1]).map((client) => [
-      label(client),
-      ...columns.map(([, metric, unit]) => medianAndWorst(figureOf(results, metric, client), unit)),
-    ]),
-  )
-
-export const faultTable = (results: Figures, kind: FaultKind): string =>
-  byClient(results, [
-    ['Lost', `${kind}-lost`, 'count'],
-    ...(SETS.losses.kinds.includes(kind) ? [['Span', `${kind}-span`, 'ms'] as const] : []),
-    ['Errors', `${kind}-errors`, 'count'],
-    ['Downtime', `${kind}-downtime`, 'ms'],
-    ['Ran twice', `${kind}-repeated`, 'count'],
-  ])
-
-export const fullSizeTable = (results: Figures): string =>
-  markdownTable(
-    ['Fault', 'Three copies', 'Client', 'Downtime', 'Lost', 'Errors'],
-    SIZED_SCENARIOS.flatMap(({ name, fault, size }) => {
-      const cell = (impact: string, unit: Metric['unit'], client?: string): string =>
-        medianAndWorst(figureOf(results, `${name}-${impact}`, client), unit)
-      return clientsOf(results, `${name}-lost`).map((client, index) => [
-        ...(index === 0 ? [`${fault.title}, ${size.label}`, cell('recovery', 'ms')] : ['', '']),
-        labelOf(client),
-        cell('downtime', 'ms', client),
-        cell('lost', 'count', client),
-        cell('errors', 'count', client),
-      ])
-    }),
-  )
-
-export const lostMachineTable = (results: Figures): string =>
-  markdownTable(
-    ['Scenario', 'Failed elections', 'Client', 'Downtime', 'Lost', 'Errors', 'Ran twice'],
-    MACHINE_KINDS.flatMap((kind) =>
+    ['Fault', 'Client', ...COUNT_HEADINGS, 'Downtime'],
+    [...RECOMMENDED_FAULTS].flatMap(([kind, title]) =>
       clientsOf(results, `${kind}-lost`).map((client, index) => [
-        ...(index === 0
-          ? [MACHINE_SCENARIOS[kind].title, electionsOf(figureOf(results, `${kind}-elections`).values)]
-          : ['', '']),
+        index === 0 ? title : '',
         labelOf(client),
-        medianAndWorst(figureOf(results, `${kind}-downtime`, client), 'ms'),
-        ...['lost', 'errors', 'repeated'].map((impact) =>
-          medianAndWorst(figureOf(results, `${kind}-${impact}`, client), 'count'),
-        ),
+        ...countsOf(results, [kind], client),
+        downtimeOf(results, kind, client),
       ]),
     ),
   )
 
-export const replicaKillTable = (results: Results): string =>
-  byClient(results, [
-    ['Failed reads', 'replica-kill-failed', 'count'],
-    ['p99', 'replica-kill-p99', 'ms'],
-    ['Slowest read', 'replica-kill-worst', 'ms'],
-  ])
-
-export const memoryTable = (results: Results): string =>
-  byClient(
-    results,
-    [
-      ['Heap', 'memory-heap', 'bytes'],
-      ['Resident', 'memory-rss', 'bytes'],
-      ['Import', 'import', 'ms'],
-    ],
-    (client) => `\`${PACKAGES[client]}\``,
-  )
-
-/** A column of the headline. Not every fault is measured with the server scripts. */
-type HeadlineColumn = readonly [...Column, metricWithScripts?: string]
-
-const HEADLINE_COLUMNS: readonly HeadlineColumn[] = [
-  ['Writes lost in a planned failover', 'planned-min-replicas-lost', 'count', 'planned-scripts-lost'],
-  ['Downtime in a crash', 'kill-min-replicas-downtime', 'ms', 'kill-scripts-downtime'],
-  ['Lost in a crash, replicas 500\u00a0ms behind', 'kill-lagging-min-replicas-lost', 'count'],
-  ['Lost in a partition of 8\u00a0s', 'partition-min-replicas-lost', 'count'],
-]
-
-/** Each peer appears only in its best configurations, and the servers have the recommended settings. */
-export const headlineTable = (sets: ResultSets): string => {
-  const cell = (client: string, [, metric, unit, withScripts]: HeadlineColumn): string => {
-    const plain = show(figureOf(faultsOf(sets), metric, client).median, unit)
-    return withScripts ? `${plain} → ${show(figureOf(sets.scripts, withScripts, client).median, unit)}` : plain
-  }
-  return markdownTable(
-    ['Plain servers → with the scripts', ...HEADLINE_COLUMNS.map(([heading]) => heading)],
-    [OURS, DURABLE, TUNED, WITH_WAIT, POLLING].map((client) => [
+export const plainTable = (results: Figures): string =>
+  markdownTable(
+    ['Client', ...COUNT_HEADINGS, 'Downtime, planned', 'Downtime, crash'],
+    clientsOf(results, 'planned-lost').map((client) => [
       labelOf(client),
-      ...HEADLINE_COLUMNS.map((column) => cell(client, column)),
+      ...countsOf(results, SETS.plain.kinds, client),
+      ...SETS.plain.kinds.map((kind) => downtimeOf(results, kind, client)),
     ]),
   )
+
+/** Each client's downtime in each scenario, with one fact about the servers, and each client's totals in the last row. */
+const downtimeTable = (
+  results: Figures,
+  factHeading: string,
+  scenarios: readonly { readonly name: string; readonly title: string; readonly fact: string }[],
+): string => {
+  const names = scenarios.map(({ name }) => name)
+  const clients = clientsOf(results, `${names[0]}-lost`)
+  return markdownTable(
+    ['Downtime', ...clients.map(labelOf), factHeading],
+    [
+      ...scenarios.map(({ name, title, fact }) => [
+        title,
+        ...clients.map((client) => downtimeOf(results, name, client)),
+        fact,
+      ]),
+      [
+        `**${COUNT_HEADINGS.join(' / ')}**`,
+        ...clients.map((client) => countsOf(results, names, client).join(' / ')),
+        '',
+      ],
+    ],
+  )
 }
+
+export const fullSizeTable = (results: Figures): string =>
+  downtimeTable(
+    results,
+    'Three copies',
+    SIZED_SCENARIOS.map(({ name, fault, size }) => ({
+      name,
+      title: `${fault.title}, ${size.label}`,
+      fact: show(figureOf(results, `${name}-recovery`).median, 'ms'),
+    })),
+  )
+
+export const lostMachineTable = (...sets: readonly Figures[]): string => {
+  const results = { figures: sets.flatMap(({ figures }) => figures) }
+  return downtimeTable(
+    results,
+    'Failed elections',
+    MACHINE_KINDS.filter((kind) => !RECOMMENDED_FAULTS.has(kind)).map((name) => ({
+      name,
+      title: MACHINE_SCENARIOS[name].title,
+      fact: electionsOf(figureOf(results, `${name}-elections`).values),
+    })),
+  )
+}
+
+/** Every row in which the clients have their default options. */
+export const throughputTable = ({ all }: LocalResults): string =>
+  markdownTable(
+    ['Workload, in flight', 'Commands/s', 'Against ioredis', 'Against the fastest peer', 'The same, per CPU second'],
+    throughputCases(all)
+      .filter(({ row }) => rowCalled(row).setup === DEFAULTS)
+      .map((one) => {
+        const { row, throughput, cpu } = compare(one)
+        const { switchmaster = [], ioredis = [], 'ioredis-pipelining': pipelining = [] } = one.turns
+        const againstIoredis = Math.min(...[ioredis, pipelining].map((peer) => ratioOf(switchmaster, peer).median))
+        return [
+          row.title,
+          count(Math.round(medianTurn(switchmaster))),
+          `${againstIoredis.toFixed(1)}×`,
+          showRatio(throughput),
+          `${cpu.median.toFixed(1)}×`,
+        ]
+      }),
+  )
+
+const fromColumns = (headings: readonly string[], columns: readonly (readonly string[])[]): string =>
+  markdownTable(
+    headings,
+    (columns[0] ?? []).map((_, row) => columns.map((cells) => cells[row] ?? '')),
+  )
+
+/** Some columns of the table that a scenario has stored. */
+export const storedTable = (results: LocalResults, kind: Kind, headings: readonly string[]): string =>
+  fromColumns(
+    headings,
+    headings.map((heading) => columnOf(results, kind, heading)),
+  )
+
+/** One client's cell for each mixed workload. */
+export const mixedColumn = (results: LocalResults, client: string, heading: string): readonly string[] => {
+  const clients = columnOf(results, 'mixed', 'Client')
+  if (!clients.includes(client)) throw new Error(`The result file has no client ${client} for mixed.`)
+  return columnOf(results, 'mixed', heading).filter((_, row) => clients[row] === client)
+}
+
+export const mixedTable = (results: LocalResults): string => {
+  const clients = ['`durable: true`', 'Switchmaster', 'ioredis, `WAIT` per tick', 'ioredis, one `WAIT` at a time']
+  const latencies = (client: string): readonly string[] => {
+    const tails = mixedColumn(results, client, 'p99 (ms)')
+    return mixedColumn(results, client, 'Median (ms)').map((median, row) => `${median} (${tails[row]})`)
+  }
+  const workloads = columnOf(results, 'mixed', 'Workload, offered').filter(Boolean)
+  return fromColumns(['Workload', ...clients], [workloads, ...clients.map(latencies)])
+}
+
+export const memoryTable = (results: Figures): string =>
+  markdownTable(
+    ['Package', 'Heap', 'Resident', 'Import'],
+    clientsOf(results, 'memory-heap').map((client) => {
+      const cell = (metric: string, unit: Metric['unit']): string =>
+        show(figureOf(results, metric, client).median, unit)
+      return [
+        `\`${PACKAGES[client]}\``,
+        cell('memory-heap', 'bytes'),
+        cell('memory-rss', 'bytes'),
+        cell('import', 'ms'),
+      ]
+    }),
+  )
 
 const KUBERNETES_FAULTS = {
   deleted: 'Master pod deleted',
@@ -132,8 +187,8 @@ export const kubernetesTables = (sets: KindResultSets): string => {
     .filter(([kind]) => measured.includes(kind))
     .map(([kind, title]) => [
       title,
-      cell(`${kind}-lost`, 'count'),
-      cell(`${kind}-errors`, 'count'),
+      count(totalOf(results, [kind], 'lost')),
+      count(totalOf(results, [kind], 'errors')),
       cell(`${kind}-gap`, 'ms'),
     ])
   const others = [
@@ -142,5 +197,5 @@ export const kubernetesTables = (sets: KindResultSets): string => {
     ['CPU of six idle pods', cell('idle-cpu', 'cores')],
     ['Memory of six idle pods', cell('idle-memory', 'bytes')],
   ]
-  return `${markdownTable(['Event', 'Lost', 'Errors', 'Pause'], faults)}\n\n${markdownTable(['Cluster', 'Result'], others)}`
+  return `${markdownTable(['Event', 'Lost', 'Rejected', 'Downtime'], faults)}\n\n${markdownTable(['Cluster', 'Result'], others)}`
 }

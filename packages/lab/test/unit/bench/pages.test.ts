@@ -2,15 +2,14 @@ import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { expect, it } from 'vitest'
 import { KIND_SETS } from '../../../src/bench/kind/metrics.js'
-import { PUBLISHED_FAULTS } from '../../../src/bench/local/faults/scenarios.js'
 import { SETS } from '../../../src/bench/local/jobs/job.js'
-import { CLIENTS, DURABLE, OURS } from '../../../src/bench/local/setup/clients.js'
+import { DURABLE, HEADLINE_CLIENTS, OURS, WITH_TIMEOUTS } from '../../../src/bench/local/setup/clients.js'
+import { DOWN_AFTER_MS } from '../../../src/bench/local/setup/cluster.js'
 import { throughputCases } from '../../../src/bench/local/speed/throughput-report.js'
 import { ROWS } from '../../../src/bench/local/speed/throughput-rows.js'
-import { failoverChart, plannedFailoverPicture, throughputChart } from '../../../src/bench/pages/charts.js'
-import { faultsOf, figureOf, type KindResultSets, type ResultSets } from '../../../src/bench/pages/results.js'
+import { plannedFailoverPicture } from '../../../src/bench/pages/picture.js'
+import { figureOf, type KindResultSets, type ResultSets } from '../../../src/bench/pages/results.js'
 import { fillPage, sectionsOf } from '../../../src/bench/pages/sections.js'
-import { DOWN_AFTER_MS } from '../../../src/recommended.js'
 
 const pathOf = (file: string) => fileURLToPath(new URL(`../../../../../${file}`, import.meta.url))
 const read = (file: string) => readFileSync(pathOf(file), 'utf8')
@@ -20,46 +19,49 @@ const readSets = (files: Record<string, { file: string }> = SETS) =>
 const sets = readSets() as ResultSets
 const onKind = readSets(KIND_SETS) as KindResultSets
 const sections = sectionsOf(sets, onKind)
-const PAGES = ['README.md', 'docs/index.md', 'docs/benchmarks.md', 'docs/benchmark-details.md']
+const PAGES = ['README.md', 'docs/benchmarks.md']
 
 it.for(PAGES)('%s agrees with the result files; vitest --update writes it', async (page) => {
   await expect(fillPage(read(page), sections)).toMatchFileSnapshot(pathOf(page))
 })
 
-it.for([
-  ['docs/images/planned-failover.svg', () => plannedFailoverPicture(sets.published)],
-  ['docs/benchmarks/failovers.svg', () => failoverChart(faultsOf(sets))],
-  ['docs/benchmarks/throughput.svg', () => throughputChart(sets.speed)],
-] as const)('%s agrees with the result file; vitest --update writes it', async ([file, draw]) => {
-  await expect(draw()).toMatchFileSnapshot(pathOf(file))
+it('the picture agrees with its result file; vitest --update writes it', async () => {
+  await expect(plannedFailoverPicture(sets.plain)).toMatchFileSnapshot(pathOf('docs/images/planned-failover.svg'))
 })
 
-it.for(PAGES)('%s disagrees with a result file in which one figure differs', (page) => {
-  const changed = readSets()
-  const metric = page.includes('details') ? 'partition-lost' : 'partition-min-replicas-lost'
-  changed.losses.figures.find((one) => one.metric === metric && one.client === 'switchmaster').median += 1
-  expect(fillPage(read(page), sectionsOf(changed as ResultSets, onKind))).not.toBe(fillPage(read(page), sections))
-})
-
-it('supports the claims that only Switchmaster is lossless in planned failovers, and that durable always is', () => {
-  const { figures } = faultsOf(sets)
-  for (const metric of ['planned-lost', 'planned-min-replicas-lost']) {
-    const lossless = figures.filter((one) => one.metric === metric && one.worst === 0).map(({ client }) => client)
-    expect(lossless.sort()).toEqual([OURS, DURABLE])
+it.for(PAGES)('%s shows one more repeated write in a single run of any fault', (page) => {
+  for (const kind of SETS.recommended.kinds) {
+    const changed = { ...sets, recommended: structuredClone(sets.recommended) }
+    const values = figureOf(changed.recommended, `${kind}-repeated`, WITH_TIMEOUTS).values as number[]
+    values[0] = (values[0] ?? 0) + 1
+    expect(fillPage(read(page), sectionsOf(changed, onKind)), kind).not.toBe(fillPage(read(page), sections))
   }
-  const durable = figures.filter(({ metric, client }) => /-(lost|repeated)$/.test(metric) && client === DURABLE)
-  expect(durable.map(({ worst }) => worst)).toEqual(Array(2 * PUBLISHED_FAULTS.length).fill(0))
 })
 
-it('supports the claims that the server scripts help every client, and that ioredis then resumes within 0.8 s', () => {
-  const downtime = (kind: string, client: string, results = faultsOf(sets)): number =>
-    figureOf(results, `${kind}-downtime`, client).median ?? Number.POSITIVE_INFINITY
-  for (const { name } of CLIENTS) {
-    expect(figureOf(sets.scripts, 'planned-scripts-lost', name).worst, name).toBe(0)
-    expect(downtime('kill-scripts', name, sets.scripts), name).toBeLessThan(downtime('kill-min-replicas', name))
+it("keeps the README's block within 170 words", () => {
+  expect(sections.headline?.split(/\s+/).length).toBeLessThanOrEqual(170)
+})
+
+it('supports the claim that only Switchmaster is lossless in planned failovers on plain servers', () => {
+  const lossless = sets.plain.figures.filter(({ metric, worst }) => metric === 'planned-lost' && worst === 0)
+  expect(lossless.map(({ client }) => client).sort()).toEqual([OURS, DURABLE])
+})
+
+it.for(['recommended', 'plain', 'lost-machine', 'ten-masters'] as const)(
+  'supports the claim that durable loses and repeats nothing in the set %s',
+  (name) => {
+    for (const metric of SETS[name].kinds.flatMap((kind) => [`${kind}-lost`, `${kind}-repeated`]))
+      expect(figureOf(sets[name], metric, DURABLE).worst, metric).toBe(0)
+  },
+)
+
+it('supports the claim that the server scripts help every client', () => {
+  for (const name of HEADLINE_CLIENTS)
+    expect(figureOf(sets.recommended, 'planned-recommended-lost', name).worst, name).toBe(0)
+  for (const name of HEADLINE_CLIENTS) {
+    const { median } = figureOf(sets.recommended, 'kill-recommended-downtime', name)
+    expect(median, name).toBeLessThan(figureOf(sets.plain, 'kill-downtime', name).median ?? Infinity)
   }
-  for (const kind of ['planned-scripts', 'kill-scripts'])
-    for (const name of [OURS, DURABLE, 'ioredis']) expect(downtime(kind, name, sets.scripts), name).toBeLessThan(800)
 })
 
 it('shows every section, and refuses an unknown one', () => {

@@ -1,6 +1,6 @@
 import type { History, Op } from '@switchmaster/e2e'
 import { type Account, type Gap, longestGap } from '@switchmaster/e2e/internal'
-import { DOWN_AFTER_MS } from '../../../recommended.js'
+import { DOWN_AFTER_MS } from '../setup/cluster.js'
 import type { Fault } from './scenarios.js'
 
 /** One client's writes through one fault. */

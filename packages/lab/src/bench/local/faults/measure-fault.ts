@@ -1,7 +1,16 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { Redis } from '@switchmaster/client'
-import { type ClusterNode, type LocalCluster, published, readFinalState } from '@switchmaster/e2e'
 import {
+  type ClusterNode,
+  type History,
+  type LocalCluster,
+  type LocalOptions,
+  published,
+  readFinalState,
+  startLocal,
+} from '@switchmaster/e2e'
+import {
+  abortable,
   accountFor,
   causeFailover,
   freezeMaster,
@@ -12,10 +21,9 @@ import {
   monotonicNow,
   plannedFailover,
 } from '@switchmaster/e2e/internal'
-import { MIN_REPLICAS, SCRIPTS } from '../../../recommended.js'
 import { BOUND_MS, type Sample } from '../../benchmark.js'
 import { sentinelOptions, startCluster, targetOf } from '../setup/cluster.js'
-import { startClientProcess } from '../setup/start-client.js'
+import { OWN_SESSION, startClientProcess } from '../setup/start-client.js'
 import { impactOf, TIMELINE, type Timeline, timelineOf } from './impact.js'
 import { watchForPromotion } from './promotion-prober.js'
 import { FAULT_MS, type FaultKind, type Scenario, scenarioOf } from './scenarios.js'
@@ -24,12 +32,19 @@ import type { WriterApi } from './writer-process.js'
 
 const WRITER = new URL('./writer-process.js', import.meta.url)
 const PLACE = 'bench'
-/** A client has recovered when the new master has received this many of its writes, which takes about a second. */
+/** A client has recovered when the new master has received this many of its writes. */
 const RECOVERED_WRITES = 800
 /** Sentinel pings once a second, so the moment of a fault within that second decides how soon it is detected. */
 const PING_PERIOD_MS = 1_000
 /** By this time a leader has promoted a replica, which Sentinel alone would not have announced yet. */
 const LEADER_DEATH_MS = 600
+/** The recommended servers repeat a failed election within this time, so a slow run counts instead of being retried. */
+const PROMOTION_TIMEOUT_MS = 60_000
+
+const MIN_REPLICAS: LocalOptions = {
+  config: { 'min-replicas-to-write': '1', 'min-replicas-max-lag': '3' },
+  sentinelConfig: { 'sentinel parallel-syncs': 'mymaster 10' },
+}
 
 /** The time of steady traffic before a fault. */
 export const randomLeadMs = (): number => TIMELINE.leadMs + Math.random() * PING_PERIOD_MS
@@ -80,12 +95,12 @@ const runFault = async (
   run: number,
   signal: AbortSignal,
 ): Promise<{ readonly since: number; readonly promotedAt: number | undefined }> => {
-  const { keepsReplica, durationMs = FAULT_MS, lagMs, scripts, alsoKills } = scenario
+  const { keepsReplica, durationMs = FAULT_MS, lagMs, recommended, alsoKills } = scenario
   const { master, sentinels, replicas } = cluster
   const leader = sentinels[run % sentinels.length]
   const fault = await faultOf(scenario, cluster, leader)
   const leadMs = randomLeadMs()
-  const isProbed = (scenario.fault === 'kill' || scenario.fault === 'pause') && !lagMs && !scripts
+  const isProbed = (scenario.fault === 'kill' || scenario.fault === 'pause') && !lagMs && !recommended
   await using prober = isProbed ? watchForPromotion(replicas, leadMs + FAULT_MS) : undefined
   if (lagMs) await cluster.delay(master, replicas, lagMs)
   await sleep(leadMs, undefined, { signal })
@@ -115,7 +130,11 @@ const runFault = async (
     await prober?.[Symbol.asyncDispose]()
     if (fault.heal) await sleep(Math.max(0, since + durationMs - performance.now()), undefined, { signal })
   }
-  await causeFailover(cluster, { ...fault, inject }, { timeoutMs: FAULT_MS, signal, beforeHeal })
+  await causeFailover(
+    cluster,
+    { ...fault, inject },
+    { timeoutMs: recommended ? PROMOTION_TIMEOUT_MS : FAULT_MS, signal, beforeHeal },
+  )
   // Sentinel repoints a replica that has missed the failover only after `failover-timeout`.
   if (keepsReplica && replicas[0])
     await cluster.command(replicas[0], 'REPLICAOF', cluster.master.host, cluster.master.port)
@@ -147,18 +166,27 @@ export const measureFault = async (
   signal: AbortSignal,
 ): Promise<FaultResult> => {
   const scenario = scenarioOf(kind)
-  const { fault, minReplicas, lagMs, scripts } = scenario
+  const { fault, minReplicas, lagMs, recommended, loop = 'closed' } = scenario
   const network = fault === 'partition' || lagMs ? 'proxied' : 'direct'
-  await using cluster = await startCluster({ network, ...(minReplicas && MIN_REPLICAS), ...(scripts && SCRIPTS) })
+  await using cluster = await (recommended
+    ? startLocal({ network, recommended })
+    : startCluster({ network, ...(minReplicas && MIN_REPLICAS) }))
   const place = network === 'proxied' ? await cluster.place(PLACE) : undefined
-  const writers = clients.map((client) => ({ client, child: startClientProcess<WriterApi>(WRITER, place?.childEnv) }))
+  const writers = clients.map((client) => ({
+    client,
+    child: startClientProcess<WriterApi>(WRITER, place?.childEnv, OWN_SESSION),
+  }))
   using children = killAll(writers.map(({ child }) => child))
-  await Promise.all(writers.map(({ client, child }) => child.call('start', client, targetOf(cluster, client))))
+  await Promise.all(writers.map(({ client, child }) => child.call('start', client, [targetOf(cluster, client)], loop)))
 
   const { since, promotedAt } = await runFault(scenario, cluster, run, signal)
   await untilRecovered(cluster, clients, since, signal)
+  if (loop === 'open') await abortable(Promise.all(writers.map(({ child }) => child.call('untilResumed'))), signal)
   const stopped = await Promise.all(
-    writers.map(async ({ client, child }) => ({ client, ...(await child.call('stop')) })),
+    writers.map(async ({ client, child }) => {
+      const { histories, unhandledRejections } = await child.call('stop')
+      return { client, history: histories[0] as History, unhandledRejections }
+    }),
   )
   children[Symbol.dispose]()
   for (const node of [...cluster.sentinels, ...cluster.nodes]) if (node.state === 'stopped') await cluster.start(node)

@@ -1,10 +1,10 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { Redis } from '@switchmaster/client'
+import { startLocal } from '@switchmaster/e2e'
 import { causeFailover, plannedFailover } from '@switchmaster/e2e/internal'
-import { MIN_REPLICAS, SCRIPTS } from '../../../recommended.js'
 import { BOUND_MS, type Sample } from '../../benchmark.js'
 import { OURS } from '../setup/clients.js'
-import { sentinelOptions, startCluster } from '../setup/cluster.js'
+import { sentinelOptions } from '../setup/cluster.js'
 
 const CHANNEL = 'news'
 const PUBLISH_EVERY_MS = 10
@@ -13,7 +13,7 @@ const TAIL_MS = 2_000
 
 /** Measures the time from `publish()` to another client's listener, through a planned failover with the server scripts. */
 export const measureMessageDelay = async (signal: AbortSignal): Promise<readonly Sample[]> => {
-  await using cluster = await startCluster({ ...MIN_REPLICAS, ...SCRIPTS })
+  await using cluster = await startLocal({ recommended: true })
   await using publisher = new Redis(sentinelOptions(cluster))
   await using subscriber = new Redis(sentinelOptions(cluster))
   for (const client of [publisher, subscriber]) client.on('error', () => {})

@@ -3,10 +3,12 @@ export type Fault = 'planned' | 'switchover' | 'kill' | 'pause' | 'partition'
 export interface Scenario {
   readonly fault: Fault
   readonly title: string
-  /** Whether the servers refuse writes without a replica, as those of the manifests do. */
+  /** Whether plain servers refuse writes without a replica, as the recommended ones do. */
   readonly minReplicas?: boolean
-  /** Whether the servers run the failover hook and the supervisor. */
-  readonly scripts?: boolean
+  /** Whether it runs on the recommended servers instead of plain ones. */
+  readonly recommended?: boolean
+  /** In an open loop, writes keep arriving during an outage. By default, each writer waits for its reply. */
+  readonly loop?: 'open'
   /** What is killed as well: the master's supervisor, or the sentinel that leads a planned failover. */
   readonly alsoKills?: 'supervisor' | 'leader'
   /** The duration of a freeze or a partition, if it is not {@link FAULT_MS}. */
@@ -62,47 +64,65 @@ const SCENARIOS = {
   'planned-scripts': {
     fault: 'planned',
     title: 'Planned failover, scripts',
-    minReplicas: true,
-    scripts: true,
+    recommended: true,
     separateClusters: true,
     seconds: 6,
   },
   'kill-scripts': {
     fault: 'kill',
     title: 'Master killed, scripts',
-    minReplicas: true,
-    scripts: true,
+    recommended: true,
     separateClusters: true,
     seconds: 6,
   },
   'kill-supervisor-scripts': {
     fault: 'kill',
     title: 'Master and supervisor killed, scripts',
-    minReplicas: true,
-    scripts: true,
+    recommended: true,
     alsoKills: 'supervisor',
     seconds: 20,
   },
   'leader-killed-scripts': {
     fault: 'planned',
     title: 'Leader killed in a planned failover, scripts',
-    minReplicas: true,
-    scripts: true,
+    recommended: true,
     alsoKills: 'leader',
     seconds: 20,
+  },
+  'planned-recommended': {
+    fault: 'planned',
+    title: 'Planned failover, recommended servers',
+    recommended: true,
+    loop: 'open',
+    seconds: 13,
+  },
+  'kill-recommended': {
+    fault: 'kill',
+    title: 'Master killed, recommended servers',
+    recommended: true,
+    loop: 'open',
+    seconds: 15,
+  },
+  'kill-lagging-recommended': {
+    fault: 'kill',
+    title: 'Master killed, replicas 500 ms behind, recommended servers',
+    recommended: true,
+    loop: 'open',
+    lagMs: 500,
+    seconds: 16,
+  },
+  'partition-recommended': {
+    fault: 'partition',
+    title: 'Partition of 8 s, recommended servers',
+    recommended: true,
+    loop: 'open',
+    seconds: 22,
   },
 } as const
 
 export type FaultKind = keyof typeof SCENARIOS
 
 export const FAULT_KINDS = Object.keys(SCENARIOS) as readonly FaultKind[]
-
-export const SCRIPT_FAULTS: readonly FaultKind[] = FAULT_KINDS.filter((kind) => 'scripts' in SCENARIOS[kind])
-
-/** The pages compare the clients on plain servers under one fault. A replica that is cut off too is a second one. */
-export const PUBLISHED_FAULTS: readonly FaultKind[] = FAULT_KINDS.filter(
-  (kind) => kind !== 'partition-with-replica' && !SCRIPT_FAULTS.includes(kind),
-)
 
 export const isFaultKind = (kind: string): kind is FaultKind => Object.hasOwn(SCENARIOS, kind)
 
@@ -113,3 +133,6 @@ export const FAULT_MS = 8_000
 
 /** Each writer's pause after a reply. Without it, the clients would compete for the two cores. */
 export const REST_MS = 20
+
+/** The rate of each client in an open loop. It divides these writes among its masters. */
+export const WRITES_PER_SECOND = 200

@@ -1,11 +1,10 @@
 import { Redis } from '@switchmaster/client'
-import { type ClientAdapter, type LocalCluster, readFinalState, startWriters } from '@switchmaster/e2e'
-import { accountFor, shippedConfig } from '@switchmaster/e2e/internal'
-import { MIN_REPLICAS, SCRIPTS } from '../../../recommended.js'
+import { type ClientAdapter, type LocalCluster, readFinalState, startLocal, startWriters } from '@switchmaster/e2e'
+import { accountFor } from '@switchmaster/e2e/internal'
 import type { Sample } from '../../benchmark.js'
 import { impactOf } from '../faults/impact.js'
 import { REST_MS } from '../faults/scenarios.js'
-import { sentinelOptions, startCluster, targetOf } from '../setup/cluster.js'
+import { sentinelOptions, targetOf } from '../setup/cluster.js'
 import { fill, startOverwriting } from './data.js'
 import { SIZED_FAULTS, type SizedFault, untilComplete } from './faults.js'
 
@@ -65,14 +64,14 @@ const measureScenario = async (
   return [recovery, ...(await Promise.all(impacts)).flat()]
 }
 
-/** Puts the shipped settings and scripts through the faults, on one cluster for each size. */
+/** Puts the recommended servers through the faults, on one cluster for each size. */
 export const measureFullSize = async (
   clients: readonly ClientAdapter[],
   signal: AbortSignal,
 ): Promise<readonly Sample[]> => {
   const samples: Sample[] = []
   for (const [{ megabytes }, scenarios] of Map.groupBy(SIZED_SCENARIOS, ({ size }) => size)) {
-    await using cluster = await startCluster({ ...MIN_REPLICAS, ...SCRIPTS, config: shippedConfig() })
+    await using cluster = await startLocal({ recommended: true })
     await using redis = new Redis(sentinelOptions(cluster))
     redis.on('error', () => {})
     const keys = await fill(cluster, redis, megabytes * 2 ** 20, signal)

@@ -1,7 +1,7 @@
 import type { Sample } from '../../benchmark.js'
 import type { ScenarioSet } from '../../common-options.js'
 import type { FaultResult } from '../faults/measure-fault.js'
-import { FAULT_KINDS, type FaultKind, PUBLISHED_FAULTS, SCRIPT_FAULTS, scenarioOf } from '../faults/scenarios.js'
+import { FAULT_KINDS, type FaultKind } from '../faults/scenarios.js'
 import { MACHINE_KINDS, type MachineKind } from '../lost-machine/scenarios.js'
 import type { ResultTable } from '../measuring/result-table.js'
 import type { ThroughputCase } from '../speed/throughput.js'
@@ -35,42 +35,45 @@ export type Kind = FaultKind | MachineKind | (typeof OTHER_KINDS)[number]
 /** What can be measured. */
 export const KINDS: readonly Kind[] = [...FAULT_KINDS, ...MACHINE_KINDS, ...OTHER_KINDS]
 
-const LOSS_KINDS: readonly FaultKind[] = PUBLISHED_FAULTS.filter((kind) => {
-  const { fault, lagMs } = scenarioOf(kind)
-  return fault === 'partition' || lagMs !== undefined
-})
+/** The faults of the README's table, with their names in the pages. */
+export const RECOMMENDED_FAULTS: ReadonlyMap<Kind, string> = new Map([
+  ['planned-recommended', 'Planned failover'],
+  ['kill-recommended', 'Crash'],
+  ['kill-lagging-recommended', 'Crash with lag'],
+  ['partition-recommended', 'Partition'],
+  ['machine-recommended', 'Lost machine'],
+])
 
-/** The scenarios of docs/benchmark-details.md. Each set has its own result file, so that it can be measured alone. */
+/** The scenarios of docs/benchmarks.md. Each set has its own result file, so that it can be measured alone. */
 export const SETS: Readonly<Record<SetName, ScenarioSet<Kind>>> = {
-  published: {
-    file: 'docs/benchmarks/local.json',
-    kinds: [
-      ...PUBLISHED_FAULTS.filter((kind) => !LOSS_KINDS.includes(kind)),
-      'cache',
-      'cached-service',
-      'replica-kill',
-    ],
-  },
+  recommended: { file: 'docs/benchmarks/recommended.json', kinds: [...RECOMMENDED_FAULTS.keys()] },
+  plain: { file: 'docs/benchmarks/plain.json', kinds: ['planned', 'kill'] },
   speed: { file: 'docs/benchmarks/speed.json', kinds: ['throughput', 'latency', 'pending-memory', 'import', 'memory'] },
-  losses: { file: 'docs/benchmarks/losses.json', kinds: LOSS_KINDS },
   overhead: { file: 'docs/benchmarks/overhead.json', kinds: ['loss-cost', 'fleet'] },
   durable: { file: 'docs/benchmarks/durable.json', kinds: ['exactly-once', 'mixed'] },
-  scripts: { file: 'docs/benchmarks/scripts.json', kinds: SCRIPT_FAULTS },
+  caching: { file: 'docs/benchmarks/caching.json', kinds: ['cache', 'cached-service'] },
   'full-size': { file: 'docs/benchmarks/full-size.json', kinds: ['full-size'] },
   'lost-machine': { file: 'docs/benchmarks/lost-machine.json', kinds: ['machine-idle', 'machine-busy'] },
   'ten-masters': { file: 'docs/benchmarks/ten-masters.json', kinds: ['ten-masters-scripts', 'ten-masters-plain'] },
 }
 
 export type SetName =
-  | 'published'
+  | 'recommended'
+  | 'plain'
   | 'speed'
-  | 'losses'
   | 'overhead'
   | 'durable'
-  | 'scripts'
+  | 'caching'
   | 'full-size'
   | 'lost-machine'
   | 'ten-masters'
+
+/** Further names for `--only`, which have no result file. */
+export const GROUPS: Readonly<Record<string, Pick<ScenarioSet<Kind>, 'kinds'>>> = {
+  published: { kinds: Object.values(SETS).flatMap(({ kinds }) => kinds.filter((kind) => kind !== 'full-size')) },
+  losses: { kinds: FAULT_KINDS.filter((kind) => /^(kill-lagging|partition(-long)?)(-min-replicas)?$/.test(kind)) },
+  scripts: { kinds: FAULT_KINDS.filter((kind) => kind.endsWith('-scripts')) },
+}
 
 /** One piece of work for a process of its own. */
 export interface Job extends Selection {

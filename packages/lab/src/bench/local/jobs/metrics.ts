@@ -1,4 +1,3 @@
-import { DOWN_AFTER_MS } from '../../../recommended.js'
 import type { Benchmark, Goal, Metric } from '../../benchmark.js'
 import { HELD } from '../faults/held-writes.js'
 import { FAULT_KINDS, scenarioOf } from '../faults/scenarios.js'
@@ -8,7 +7,7 @@ import { READERS, READS } from '../replica-reads/read-throughput.js'
 import { MAX_LAG_MS, REPLICATION_DELAYS_MS } from '../replica-reads/staleness.js'
 import { CROWD } from '../sentinels/connections.js'
 import { DURABLE, FENCED, OURS } from '../setup/clients.js'
-import { SENTINELS } from '../setup/cluster.js'
+import { DOWN_AFTER_MS, SENTINELS } from '../setup/cluster.js'
 import { ENTRIES } from '../speed/import-cost.js'
 import { SCALING_PATHS, SCALING_SIZES } from '../speed/scaling.js'
 

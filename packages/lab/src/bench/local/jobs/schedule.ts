@@ -1,9 +1,19 @@
 import { isFaultKind, scenarioOf } from '../faults/scenarios.js'
 import { isMachineKind, MACHINE_SCENARIOS } from '../lost-machine/scenarios.js'
 import { rotate } from '../measuring/rotate.js'
-import { DURABLE, FENCED, OURS, PACKAGES, READS_FROM_REPLICAS, TUNED, WITH_TIMEOUTS } from '../setup/clients.js'
+import {
+  DURABLE,
+  FENCED,
+  HEADLINE_CLIENTS,
+  OURS,
+  PACKAGES,
+  READS_FROM_REPLICAS,
+  TIMEOUT_VARIANTS,
+  TUNED,
+  WITH_TIMEOUTS,
+} from '../setup/clients.js'
 import { type Selection, selectedRows } from '../speed/throughput-rows.js'
-import type { Job, Kind } from './job.js'
+import { type Job, type Kind, RECOMMENDED_FAULTS } from './job.js'
 
 /** What is to be done. */
 export interface Plan extends Selection {
@@ -30,16 +40,18 @@ const ROUNDS_PER_RUN: Readonly<Partial<Record<Kind, number>>> = {
   'cached-service': 5,
 }
 
+const withTimeouts = (client: string): string => TIMEOUT_VARIANTS[client] ?? client
+
 /** Those of the clients that a kind is about. */
 const participants = (kind: Kind, clients: readonly string[]): readonly string[] => {
   // Fencing loses less than the default only in a partition that outlasts the lease's timeout.
   if (kind === 'partition-long' && clients.includes(OURS)) return [...new Set([FENCED, ...clients])]
+  const isChosen = (name: string): boolean => clients.map(withTimeouts).includes(withTimeouts(name))
+  // node-redis loses least if it polls, but it needs its timeouts instead to survive a lost machine.
+  if (kind === 'machine-recommended') return HEADLINE_CLIENTS.filter(isChosen).map(withTimeouts)
+  if (RECOMMENDED_FAULTS.has(kind)) return HEADLINE_CLIENTS.filter(isChosen)
   if (isFaultKind(kind)) return clients
-  if (isMachineKind(kind)) {
-    // Without timeouts, ioredis waits for a silent sentinel until the machine returns.
-    const names = new Set(clients.map((name) => (name === TUNED ? WITH_TIMEOUTS : name)))
-    return [OURS, DURABLE, WITH_TIMEOUTS].filter((name) => names.has(name))
-  }
+  if (isMachineKind(kind)) return [OURS, DURABLE, WITH_TIMEOUTS].filter(isChosen)
   switch (kind) {
     case 'memory':
     case 'held':

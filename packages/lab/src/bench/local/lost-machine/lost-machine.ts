@@ -3,29 +3,18 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type ClientTarget, type History, type LocalCluster, readFinalState } from '@switchmaster/e2e'
-import {
-  abortable,
-  accountFor,
-  killAll,
-  monotonicNow,
-  Subprocess,
-  shippedConfig,
-  startMasters,
-} from '@switchmaster/e2e/internal'
-import { DOWN_AFTER_MS, SCRIPTS } from '../../../recommended.js'
+import { abortable, accountFor, killAll, monotonicNow, Subprocess, startMasters } from '@switchmaster/e2e/internal'
 import type { Sample } from '../../benchmark.js'
 import { impactOf } from '../faults/impact.js'
 import { type FaultResult, randomLeadMs } from '../faults/measure-fault.js'
+import type { WriterApi } from '../faults/writer-process.js'
 import { rotate } from '../measuring/rotate.js'
-import { startClientProcess } from '../setup/start-client.js'
+import { OWN_SESSION, startClientProcess } from '../setup/start-client.js'
 import { failedElections } from './elections.js'
 import { DOWNTIME_GOAL, MACHINE_SCENARIOS, type MachineKind } from './scenarios.js'
-import type { WriterApi } from './writer-process.js'
 
-const WRITER = new URL('./writer-process.js', import.meta.url)
+const WRITER = new URL('../faults/writer-process.js', import.meta.url)
 const IMPACTS = ['lost', 'repeated', 'errors', 'downtime'] as const
-/** Linux can divide the processor by session, and each server has its own. */
-const OWN_SESSION = { detached: true } as const
 
 /** The lost sentinel has another place in the clients' list in each run. */
 const targetInRun = ({ env, sentinelList }: LocalCluster, key: string, run: number): ClientTarget => ({
@@ -56,25 +45,23 @@ export const measureLostMachine = async (
   const { masters, scripts, busyProcesses } = MACHINE_SCENARIOS[kind]
   const writers = clients.map((client) => ({ client, child: startClientProcess<WriterApi>(WRITER, {}, OWN_SESSION) }))
   using children = killAll(writers.map(({ child }) => child))
-  const clusters = await startMasters(masters, {
-    ...SCRIPTS,
-    hooks: scripts,
-    downAfterMs: DOWN_AFTER_MS,
-    config: shippedConfig(),
-  })
+  const clusters = await startMasters(masters, { recommended: true, hooks: scripts })
   await using first = clusters[0]
   for (const { masterName, sentinels, nodes } of clusters)
     await Promise.all(
       sentinels.map((one) => first.command(one, 'SENTINEL', 'SET', masterName, 'parallel-syncs', nodes.length)),
     )
   const targetsOf = (client: string): ClientTarget[] => clusters.map((cluster) => targetInRun(cluster, client, run))
-  await Promise.all(writers.map(({ client, child }) => child.call('start', client, targetsOf(client))))
+  await Promise.all(writers.map(({ client, child }) => child.call('start', client, targetsOf(client), 'open')))
   using busy = killAll(Array.from({ length: busyProcesses }, startBusyProcess))
   await sleep(randomLeadMs(), undefined, { signal })
 
   const faultAt = monotonicNow()
   const restore = await first.loseMachine(first.master)
-  const stopping = writers.map(async ({ client, child }) => ({ client, ...(await child.call('stopWhenResumed')) }))
+  const stopping = writers.map(async ({ client, child }) => {
+    await child.call('untilResumed')
+    return { client, ...(await child.call('stop')) }
+  })
   const stopped = await abortable(Promise.all(stopping), signal)
   for (const processes of [busy, children]) processes[Symbol.dispose]()
   // A master that was never replaced has to be read too, so that its run counts.

@@ -10,6 +10,13 @@ export interface MachineScenario {
 }
 
 const SCENARIOS = {
+  'machine-recommended': {
+    title: 'One master, all tuned clients',
+    masters: 1,
+    scripts: true,
+    busyProcesses: 0,
+    seconds: 14,
+  },
   'machine-idle': { title: 'One master', masters: 1, scripts: true, busyProcesses: 0, seconds: 12 },
   'machine-busy': {
     title: 'One master, four busy processes',

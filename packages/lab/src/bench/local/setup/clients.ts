@@ -11,7 +11,7 @@ import {
   switchmasterIsolationFence,
 } from '@switchmaster/e2e'
 import { nodeRedisWith, sentinelOptions, settingsFrom, switchmasterWith, trafficOf } from '@switchmaster/e2e/internal'
-import { IOREDIS_TIMEOUTS, TUNED_IOREDIS, TUNED_NODE_REDIS } from './peer-options.js'
+import { IOREDIS_TIMEOUTS, NODE_REDIS_TIMEOUTS, TUNED_IOREDIS, TUNED_NODE_REDIS } from './peer-options.js'
 
 const require = createRequire(import.meta.url)
 
@@ -35,15 +35,19 @@ const ioredisTuned = tuned('ioredis')
 const ioredisTimeouts = tuned('ioredis', IOREDIS_TIMEOUTS)
 const iovalkeyTuned = tuned('iovalkey')
 const nodeRedisTuned = nodeRedisWith('node-redis-tuned', TUNED_NODE_REDIS)
+const nodeRedisTimeouts = nodeRedisWith('node-redis-timeouts', { ...TUNED_NODE_REDIS, ...NODE_REDIS_TIMEOUTS })
 
-/** The peer of `durable: true`: it follows each write with `WAIT`. */
-const ioredisWait: ClientAdapter = {
-  name: 'ioredis-wait',
+/** A peer of `durable: true`: it follows each write with `WAIT`. */
+const withWait = (name: string, client: ClientAdapter): ClientAdapter => ({
+  name,
   open: (target) => {
-    const traffic = ioredisTuned.open(target)
+    const traffic = client.open(target)
     return { ...traffic, write: async (id) => void (await traffic.durable?.(id)) }
   },
-}
+})
+
+const ioredisWait = withWait('ioredis-wait', ioredisTuned)
+const ioredisTimeoutsWait = withWait('ioredis-timeouts-wait', ioredisTimeouts)
 
 /** The clients that are measured by default. */
 export const CLIENTS: readonly ClientAdapter[] = [
@@ -61,6 +65,8 @@ export const CLIENTS: readonly ClientAdapter[] = [
 export const KNOWN: readonly ClientAdapter[] = [
   ...CLIENTS,
   ioredisTimeouts,
+  ioredisTimeoutsWait,
+  nodeRedisTimeouts,
   ioredisFailoverDetector,
   iovalkey,
   iovalkeyFailoverDetector,
@@ -88,6 +94,16 @@ export const DURABLE: string = durableTrue.name
 
 /** Ours as it comes. */
 export const OURS: string = switchmaster.name
+
+/** Without timeouts, a tuned peer waits for a silent sentinel until its machine returns. These variants have them. */
+export const TIMEOUT_VARIANTS: Readonly<Record<string, string>> = {
+  [TUNED]: WITH_TIMEOUTS,
+  [WITH_WAIT]: ioredisTimeoutsWait.name,
+  [POLLING]: nodeRedisTimeouts.name,
+}
+
+/** The clients of the set `recommended`. */
+export const HEADLINE_CLIENTS: readonly string[] = [DURABLE, OURS, WITH_TIMEOUTS, ioredisTimeoutsWait.name, POLLING]
 
 /** ioredis as it comes. */
 export const PLAIN: string = ioredis.name

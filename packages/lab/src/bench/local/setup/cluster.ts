@@ -1,5 +1,4 @@
 import { type ClientTarget, type LocalCluster, type LocalOptions, startLocal } from '@switchmaster/e2e'
-import { DOWN_AFTER_MS } from '../../../recommended.js'
 
 export interface Address {
   readonly host: string
@@ -14,7 +13,10 @@ export interface SentinelOptions {
 /** The sentinels of the cluster that everything is measured on. */
 export const SENTINELS = 3
 
-/** The cluster that everything is measured on. */
+/** Plain servers get the `down-after-milliseconds` of the recommended ones, so that their downtimes are comparable. */
+export const DOWN_AFTER_MS = 2_500
+
+/** Starts plain servers without persistence. */
 export const startCluster = (different: LocalOptions = {}): Promise<LocalCluster> =>
   startLocal({ replicas: 2, sentinels: SENTINELS, downAfterMs: DOWN_AFTER_MS, ...different })
 

@@ -1,4 +1,4 @@
-/** The options with which ioredis and iovalkey follow a failover soonest. docs/benchmark-details.md lists them. */
+/** The options with which ioredis and iovalkey follow a failover soonest. docs/benchmarks.md describes them. */
 export const TUNED_IOREDIS = {
   failoverDetector: true,
   enableAutoPipelining: true,
@@ -23,3 +23,12 @@ export const LARGE_WRITE_BUFFER = { writableHighWaterMark: 16_777_216 } as const
 
 /** node-redis does not subscribe to `+switch-master`, so it loses fewer writes if it polls. */
 export const TUNED_NODE_REDIS = { reserveClient: true, scanInterval: 250 } as const
+
+/**
+ * With these, node-redis skips a silent sentinel. The pings keep its idle subscription from timing out too. It does not poll,
+ * because commands wait for a discovery, and one that outlasts `scanInterval` starts again.
+ */
+export const NODE_REDIS_TIMEOUTS = {
+  scanInterval: 0,
+  sentinelClientOptions: { pingInterval: 100, socket: { socketTimeout: 250 } },
+} as const

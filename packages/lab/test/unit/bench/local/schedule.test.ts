@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import type { Kind } from '../../../../src/bench/local/jobs/job.js'
 import { estimate, type Plan, schedule } from '../../../../src/bench/local/jobs/schedule.js'
+import { readOptions } from '../../../../src/bench/local/options.js'
+import { HEADLINE_CLIENTS } from '../../../../src/bench/local/setup/clients.js'
 
 const CLIENTS = ['switchmaster', 'ioredis', 'node-redis']
 
@@ -50,6 +52,22 @@ describe('the schedule', () => {
     expect(names('partition')).toEqual(CLIENTS)
     expect(names('partition-long')).toEqual(['switchmaster-isolation-fence', ...CLIENTS])
     expect(names('partition-long', ['ioredis'])).toEqual(['ioredis'])
+  })
+
+  it('puts five clients through every fault of the set recommended, together and within ten minutes', () => {
+    const jobs = schedule(readOptions(['--only', 'recommended', '--runs', '5']) as Plan)
+    expect(jobs.map(({ clients }) => clients.length)).toEqual(Array(25).fill(5))
+    expect(jobs[0]?.clients).toEqual(HEADLINE_CLIENTS)
+    expect(jobs.at(-1)?.clients).toContain('node-redis-timeouts')
+    expect(estimate(jobs)).toBeLessThan(600)
+  })
+
+  it.for([
+    ['published', 'planned'],
+    ['losses', 'partition-long-min-replicas'],
+    ['scripts', 'kill-scripts'],
+  ] as const)('has the group %s, with %s', ([group, kind]) => {
+    expect(readOptions(['--only', group])?.kinds).toContain(kind)
   })
 
   it('does once what repeats itself', () => {

@@ -1,26 +1,21 @@
-import { count, element, escaped } from '@switchmaster/e2e/internal'
+import { element, escaped } from '@switchmaster/e2e/internal'
 import { TIMELINE } from '../local/faults/impact.js'
-import { scenarioOf } from '../local/faults/scenarios.js'
-import { DURABLE, OURS, PLAIN, POLLING, TUNED, WITH_WAIT } from '../local/setup/clients.js'
-import { CONTESTANT_LABELS, PEERS } from '../local/speed/contestants.js'
-import { medianTurn, throughputCases } from '../local/speed/throughput-report.js'
-import { rowCalled } from '../local/speed/throughput-rows.js'
-import { type Figures, figureOf, type LocalResults, labelOf, show } from './results.js'
+import { OURS, PLAIN, TUNED } from '../local/setup/clients.js'
+import { type LocalResults, labelOf } from './results.js'
 
 /** A narrow picture keeps its text readable on a phone. */
 const WIDTH = 480
 const MARGIN = 12
-const ROW = 19
 
 // The opaque background keeps a picture readable where the page's theme differs from the system's.
 const STYLE = `
-svg { --paper: #fff; --ink: #1c2128; --faint: #5a6473; --peer: #aab3c0; --ours: #2563c9; --lost: #cf1322 }
+svg { --paper: #fff; --ink: #1c2128; --faint: #5a6473; --ours: #2563c9; --lost: #cf1322 }
 @media (prefers-color-scheme: dark) {
-  svg { --paper: #12161c; --ink: #e4e8ee; --faint: #98a2b1; --peer: #556072; --ours: #7dabf8; --lost: #ff6b66 }
+  svg { --paper: #12161c; --ink: #e4e8ee; --faint: #98a2b1; --ours: #7dabf8; --lost: #ff6b66 }
 }
 text { font: 13px Helvetica, Arial, sans-serif; fill: var(--ink) }
 line { stroke: var(--faint); stroke-dasharray: 3 3 }
-.paper { fill: var(--paper) } .faint { fill: var(--faint) } .peer { fill: var(--peer) }
+.paper { fill: var(--paper) } .faint { fill: var(--faint) }
 .ours { fill: var(--ours) } .lost { fill: var(--lost) }
 .bold { font-weight: 700 } .end { text-anchor: end } .middle { text-anchor: middle }
 `
@@ -37,76 +32,6 @@ const picture = (title: string, height: number, parts: readonly string[]): strin
   const content = ['', ...head, ...parts, ''].join('\n')
   return `${element('svg', { xmlns: 'http://www.w3.org/2000/svg', role: 'img', ...size }, content)}\n`
 }
-
-interface Group {
-  readonly title: string
-  readonly rows: readonly {
-    readonly label: string
-    readonly isOurs: boolean
-    readonly bars: readonly { readonly value: number | null; readonly text: string }[]
-  }[]
-}
-
-/** Horizontal bars in columns. Each column has one linear scale that starts at zero. */
-const barChart = (title: string, columns: readonly string[], groups: readonly Group[]): string => {
-  const [left, textWidth] = [160, 60]
-  const columnWidth = (WIDTH - left) / columns.length
-  const largest = (column: number): number =>
-    Math.max(1, ...groups.flatMap(({ rows }) => rows.map(({ bars }) => bars[column]?.value ?? 0)))
-  let y = ROW
-  const parts = columns.map((heading, column) => text(left + column * columnWidth, y, heading, 'faint'))
-  for (const group of groups) {
-    y += ROW + 5
-    parts.push(text(MARGIN, y, group.title, 'bold'))
-    for (const { label, isOurs, bars } of group.rows) {
-      y += ROW
-      parts.push(text(MARGIN, y, label))
-      for (const [column, bar] of bars.entries()) {
-        const x = left + column * columnWidth
-        const width = ((bar.value ?? 0) / largest(column)) * (columnWidth - textWidth)
-        parts.push(box(x, y - 11, width, 13, isOurs ? 'ours' : 'peer'), text(x + width + 4, y, bar.text))
-      }
-    }
-  }
-  return picture(title, y + MARGIN, parts)
-}
-
-export const failoverChart = (results: Figures): string =>
-  barChart(
-    'Median lost writes and downtime of each client',
-    ['Acknowledged and lost', 'Downtime'],
-    (['planned', 'kill-lagging', 'partition'] as const).map((kind) => ({
-      title: scenarioOf(kind).title,
-      rows: [OURS, DURABLE, PLAIN, TUNED, WITH_WAIT, POLLING].map((client) => {
-        const bar = (metric: string, unit: 'count' | 'ms') => {
-          const value = figureOf(results, `${kind}-min-replicas-${metric}`, client).median
-          return { value, text: show(value, unit) }
-        }
-        const bars = [bar('lost', 'count'), bar('downtime', 'ms')]
-        return { label: labelOf(client), isOurs: client.startsWith(OURS), bars }
-      }),
-    })),
-  )
-
-const CHARTED_ROWS = ['get-64', 'set-64', 'pipeline-64', 'get-1']
-
-export const throughputChart = ({ all }: LocalResults): string =>
-  barChart(
-    'Median throughput of each client',
-    ['Commands a second'],
-    throughputCases(all)
-      .filter(({ row }) => CHARTED_ROWS.includes(row))
-      .map(({ row, turns }) => ({
-        title: `${rowCalled(row).title} in flight`,
-        rows: (['switchmaster', ...PEERS] as const)
-          .filter((name) => turns[name])
-          .map((name) => {
-            const value = medianTurn(turns[name])
-            const bars = [{ value, text: count(value) }]
-            return { label: CONTESTANT_LABELS[name], isOurs: name === 'switchmaster', bars }
-          }),
-      })),
-  )
 
 const sum = (values: readonly number[] = []): number => values.reduce((total, value) => total + value, 0)
 
