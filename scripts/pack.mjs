@@ -12,7 +12,7 @@ if (process.argv.length > 2) {
 
 setUp(toolchain, workspace, build, (env) => {
   packAll(join(root, 'tarballs'), env)
-  console.log(`To install or upgrade, run the lines that you need in your project, and commit the tarballs that they copy there.
+  console.log(`To install or upgrade, run the lines that you need in your project, and commit vendor/.
 
 # The client
 ${installLine(root, 'client')}

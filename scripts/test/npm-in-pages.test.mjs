@@ -18,12 +18,9 @@ const INSTALL_LINES = ['client', 'e2e', 'manifests'].flatMap((name) =>
   [[], ['--save-dev'], ['--global']].map((flags) => installLine(CLONE, name, flags)),
 )
 
-/** Without `./`, pnpm asks the registry for a package with the file's name. */
-const PNPM_LINE = installLine(CLONE, 'client').replace('npm install "', 'pnpm add "./')
-
 /** The lines that copy or install a tarball in another way than `npm run pack` prints. */
 const otherInstalls = (text) =>
-  [...INSTALL_LINES, PNPM_LINE]
+  INSTALL_LINES
     .reduce((rest, line) => rest.replaceAll(line, ''), text)
     .split('\n')
     .filter((line) => /tarballs\/\S*\.tgz|^\s*(npm (install|i)|(pnpm|yarn) add) .*\.tgz/.test(line))

@@ -81,15 +81,13 @@ beforeAll(async () => {
   base = await mkdtemp(join(tmpdir(), 'install-'))
   await once(registry.listen(0, '127.0.0.1'), 'listening')
   // One install for all three printed lines saves time. The night tests run the lines as they are.
-  const tarballs = pack().map((line) => line.slice(line.indexOf('"')))
-  // Only npm takes a bare file name for a path.
-  const paths = tarballs.map((tarball) => `./${tarball}`).join(' ')
+  const paths = pack().map((line) => line.slice(line.indexOf('"'))).join(' ')
   // Yarn has a default registry of its own, and its cache would serve an earlier tarball of the same version.
   const yarnOptions = `--registry ${await sh('npm config get registry', base)} --cache-folder ${join(base, 'cache')}`
   const lines = {
     git: gitInstallLine().replace(CLONE, await snapshot()),
     // The README installs only the client, and the printed lines add the other packages.
-    npm: ['set -e', installLinesOf('README.md').replace(CLONE, ROOT), `npm install ${tarballs.join(' ')}`].join('\n'),
+    npm: ['set -e', installLinesOf('README.md').replace(CLONE, ROOT), `npm install ${paths}`].join('\n'),
     pnpm: `pnpm add ${paths}`,
     yarn: `${join(ROOT, 'scripts/node_modules/.bin/yarn')} add ${yarnOptions} ${paths}`,
   }

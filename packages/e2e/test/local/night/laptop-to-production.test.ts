@@ -149,7 +149,7 @@ it("the READMEs' install lines survive a deployment and an upgrade within one ve
   )
   run(lines, project)
   renameSync(clone, `${clone}-gone`)
-  run(`cp -R ${project}/*.tgz ${project}/package*.json . && npm install`, colleague)
+  run(`cp -R ${project}/vendor ${project}/package*.json . && npm install`, colleague)
   const production = checkOut(project, 'npm ci --omit=dev')
   const upgradedIn = (cwd: string) => globSync('*/new', { cwd: join(cwd, 'node_modules/@switchmaster') }).sort()
   for (const cwd of [project, colleague]) expect(upgradedIn(cwd)).toEqual(['client/new', 'e2e/new'])
