@@ -193,7 +193,8 @@ const expectFiring = async (context: TestContext, figures: Figures, firing: Reco
   }
   // The client's package has the same file for plain machines, whose series lack the labels of Kubernetes.
   const unlabelled = one.input_series.map(({ series, values }) => ({
-    series: series.replace(/(namespace="shop"|cluster="orders"),?/g, ''),
+    // The series of `placed` must remain another cluster.
+    series: series.replace(/(namespace="shop"|cluster="orders"),?/g, '').replace('node=', 'cluster="other",node='),
     values,
   }))
   const tests = [one, { ...one, name: 'without labels', input_series: unlabelled }]
