@@ -15,7 +15,10 @@ const sectionOf = (text) => ({
 
 /** The site's navigation: each page's file, route and title. The home page owns it, because readers of the files need it too. */
 export const SECTIONS = [
-  ...readFileSync(new URL('../index.md', import.meta.url), 'utf8').split(/^## /m).slice(1).map(sectionOf),
+  ...readFileSync(new URL('../index.md', import.meta.url), 'utf8')
+    .split(/^## /m)
+    .slice(1)
+    .map(sectionOf),
   {
     // `npm run site` generates these pages from the doc comments.
     title: 'API',

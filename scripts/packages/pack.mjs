@@ -40,4 +40,8 @@ const quoted = (word) => (/^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replac
 
 /** `npm pack` copies the tarball into the project and prints its name, so the lockfile works in every checkout. */
 export const installLine = (clone, name, flags = name === 'client' ? [] : ['--save-dev']) =>
-  ['npm install', ...flags, `"./vendor/$(mkdir -p vendor && npm pack -s --pack-destination vendor ${quoted(join(clone, 'tarballs'))}/*-${name}-*.tgz)"`].join(' ')
+  [
+    'npm install',
+    ...flags,
+    `"./vendor/$(mkdir -p vendor && npm pack -s --pack-destination vendor ${quoted(join(clone, 'tarballs'))}/*-${name}-*.tgz)"`,
+  ].join(' ')

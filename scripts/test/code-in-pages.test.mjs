@@ -34,9 +34,9 @@ const CONFIG = {
 const blocksOf = (page) => {
   const text = readFileSync(join(root, page), 'utf8')
   const blocks = [...text.matchAll(/(?<=^```(ts|js)\n).*?(?=^```)/gms)]
-  return blocks.filter(([, language]) => language === 'ts' || !RUN_ELSEWHERE.includes(page)).map(
-    ({ 0: code, index }) => `${text.slice(0, index).replace(/.+/g, '')}${code}export {}\n`,
-  )
+  return blocks
+    .filter(([, language]) => language === 'ts' || !RUN_ELSEWHERE.includes(page))
+    .map(({ 0: code, index }) => `${text.slice(0, index).replace(/.+/g, '')}${code}export {}\n`)
 }
 
 it('the TypeScript and JavaScript of every page fits the types of the packages', { timeout: 60_000 }, () => {

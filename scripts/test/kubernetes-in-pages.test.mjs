@@ -32,7 +32,7 @@ it.each(
 })
 
 it('the pages name files of the repository that there are', () => {
-  const named = found(/\b(packages\/[\w./-]+)/g)
+  const named = found(/\b((?:scripts\/)?packages\/[\w./-]+)/g)
   expect(named.length).toBeGreaterThan(5)
   // Vitest takes the beginning of a name.
   expect(named.filter((path) => globSync(`${path}*`, { cwd: root }).length === 0)).toEqual([])

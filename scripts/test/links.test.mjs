@@ -17,9 +17,13 @@ it('the site has every page of the manual', () => {
 })
 
 it('every page and heading that a message, an alert or a comment names exists', () => {
-  const sources = '{packages/*/{src,kustomize,chart-source},examples,.github}/**/*.{ts,sh,yaml,yml,tpl,txt,conf,service}'
+  const sources =
+    '{packages/*/{src,kustomize,chart-source},examples,.github}/**/*.{ts,sh,yaml,yml,tpl,txt,conf,service}'
   const named = globSync(sources, { cwd: root }).flatMap((file) =>
-    (readFileSync(join(root, file), 'utf8').match(/\b(docs|packages)\/[\w/-]+\.md(#[\w-]+)?/g) ?? []).map((href) => ({ file, href })),
+    (readFileSync(join(root, file), 'utf8').match(/\b(docs|packages)\/[\w/-]+\.md(#[\w-]+)?/g) ?? []).map((href) => ({
+      file,
+      href,
+    })),
   )
   expect(named.length).toBeGreaterThan(20)
   expect(named.filter(({ href }) => !leadsSomewhere(root, 'README.md', href))).toEqual([])

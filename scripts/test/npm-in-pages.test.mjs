@@ -20,8 +20,7 @@ const INSTALL_LINES = ['client', 'e2e', 'manifests'].flatMap((name) =>
 
 /** The lines that copy or install a tarball in another way than `npm run pack` prints. */
 const otherInstalls = (text) =>
-  INSTALL_LINES
-    .reduce((rest, line) => rest.replaceAll(line, ''), text)
+  INSTALL_LINES.reduce((rest, line) => rest.replaceAll(line, ''), text)
     .split('\n')
     .filter((line) => /tarballs\/\S*\.tgz|^\s*(npm (install|i)|(pnpm|yarn) add) .*\.tgz/.test(line))
 

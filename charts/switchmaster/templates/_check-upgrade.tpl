@@ -151,7 +151,7 @@ Argo CD, so they refuse nothing there.
   {{- $before := get (include "switchmaster.mounted" (list . $source) | fromJson) "ca.crt" }}
   {{- $after := get (include "switchmaster.mounted" (list . (include "switchmaster.tlsSecret" . | fromYaml)) | fromJson) "ca.crt" }}
   {{- if and $before $after (not (contains $before $after)) (not (contains $after $before)) }}
-- tls.existingSecret has a different CA than the running pods, which would reject restarted ones: first rotate the CA in Secret {{ $source.secretName }} (docs/credential-rotation.md), or run `kubectl switchmaster hibernate` and upgrade again
+- tls.existingSecret has a different CA than the running pods, which would reject restarted ones: first rotate the CA in Secret {{ $source.secretName }} (docs/security.md), or run `kubectl switchmaster hibernate` and upgrade again
   {{- end }}
 {{- else if ne (eq (get $env "ANNOUNCE") "hostnames") .Values.useHostnames }}
 - useHostnames cannot change while the cluster runs, because the sentinels would know each pod by two addresses: run `kubectl switchmaster hibernate` and upgrade again

@@ -9,9 +9,9 @@ StatefulSet {{ index . 0 }} runs {{ index . 1 }}, whose data {{ index . 2 }} can
 {{- end }}
 
 {{- define "switchmaster.message.passwordComesOrGoes" -}}
-This change would turn authentication on or off for the cluster in {{ index . 0 }} (Secret {{ index . 1 }}). Running pods can only switch from one password to another. Hibernate it first (docs/operations.md), or {{ index . 2 }}.
+This change would turn authentication on or off for the cluster in {{ index . 0 }} (Secret {{ index . 1 }}). Running pods can only switch from one password to another. Hibernate it first (docs/maintenance.md), or {{ index . 2 }}.
 {{- end }}
 
 {{- define "switchmaster.message.storageClassChanges" -}}
-The volumes of StatefulSet {{ index . 0 }} use {{ index . 1 }}, and Kubernetes cannot change that to {{ index . 2 }}. Keep the class, or start a second cluster and migrate to it (docs/migration.md).
+The volumes of StatefulSet {{ index . 0 }} use {{ index . 1 }}, and Kubernetes cannot change that to {{ index . 2 }}. Keep the class, or start a second cluster and migrate to it (docs/existing-cluster.md).
 {{- end }}

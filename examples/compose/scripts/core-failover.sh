@@ -1,5 +1,5 @@
 # shellcheck shell=sh
-# The steps that move a master, for the failover hook and the switchover. "Moving a master" in docs/server-scripts.md gives their order
+# The steps that move a master, for the failover hook and the switchover. packages/manifests/SCRIPTS.md gives their order
 # and its reasons. Any run may be late, repeated or killed, so each step acts on what the servers report.
 #
 # The caller sets old_master and new_master to addresses, and defines ask_old_master. The steps avoid piping commands to a data node,

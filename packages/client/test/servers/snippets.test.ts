@@ -10,7 +10,9 @@ import { placeOf } from './support.js'
 
 /** Other tests run the programs of these pages. */
 const RUN_ELSEWHERE = /(start|recipes|testing|harness|helm-values)\.md/
-const PAGES = globSync(['packages/client/README.md', 'docs/*.md'], { cwd: ROOT }).filter((page) => !RUN_ELSEWHERE.test(page))
+const PAGES = globSync(['packages/client/README.md', 'docs/*.md'], { cwd: ROOT }).filter(
+  (page) => !RUN_ELSEWHERE.test(page),
+)
 /** A pod of a cluster that is not there; and what `npm run matrix` runs, with the packages for it. */
 const NO_PROGRAM = /redis\.switchover|exporter-prometheus/
 

@@ -81,7 +81,9 @@ beforeAll(async () => {
   base = await mkdtemp(join(tmpdir(), 'install-'))
   await once(registry.listen(0, '127.0.0.1'), 'listening')
   // One install for all three printed lines saves time. The night tests run the lines as they are.
-  const paths = pack().map((line) => line.slice(line.indexOf('"'))).join(' ')
+  const paths = pack()
+    .map((line) => line.slice(line.indexOf('"')))
+    .join(' ')
   // Yarn has a default registry of its own, and its cache would serve an earlier tarball of the same version.
   const yarnOptions = `--registry ${await sh('npm config get registry', base)} --cache-folder ${join(base, 'cache')}`
   const lines = {

@@ -1,5 +1,5 @@
 # Rules for Prometheus, to be taken into its rule files or into a PrometheusRule. What each alert means and what to do
-# about it stands in docs/operations.md, under its name. `cluster` tells several clusters in one namespace apart: Prometheus
+# about it stands in docs/runbook.md, under its name. `cluster` tells several clusters in one namespace apart: Prometheus
 # has to set it, from the label app.kubernetes.io/instance of the pods; with one cluster in a namespace it may be absent.
 groups:
   - name: switchmaster
