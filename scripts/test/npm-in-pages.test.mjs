@@ -14,9 +14,11 @@ it('the pages name commands of npm that there are', () => {
 })
 
 const CLONE = '/path/to/switchmaster'
-const INSTALL_LINES = ['client', 'e2e', 'manifests'].flatMap((name) =>
-  [[], ['--save-dev'], ['--global']].map((flags) => installLine(CLONE, name, flags)),
-)
+const INSTALL_LINES = ['client', 'e2e', 'manifests'].flatMap((name) => [
+  ...[[], ['--save-dev']].map((flags) => installLine(CLONE, name, flags)),
+  // A global tool has no project to keep its tarball in.
+  `npm install --global ${CLONE}/tarballs/*-${name}-*.tgz`,
+])
 
 /** The lines that copy or install a tarball in another way than `npm run pack` prints. */
 const otherInstalls = (text) =>

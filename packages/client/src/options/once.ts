@@ -19,7 +19,7 @@ export interface Durability {
    */
   readonly replicas?: ReplicaCount | undefined
   /**
-   * How long a write waits for the replicas, in milliseconds. It starts again on a new connection.
+   * How long a write waits for the replicas, in milliseconds. It starts again on a new master.
    * @default 30000
    */
   readonly timeoutMs?: number | undefined

@@ -55,7 +55,7 @@ it("the README's example runs unchanged in both of its environments", async () =
   await using laptop = await startLocal({ replicas: 0, sentinels: 1 })
   const commands = blockWith('README.md', 'node app.mjs')
     .replace('localhost:6379', `${laptop.master.host}:${laptop.master.port}`)
-    .replace('10.0.0.1:26379', servers.sentinelList)
+    .replace('host-1,host-2,host-3', servers.sentinelList)
     .replaceAll('node app.mjs', '"$0" --input-type=module -e "$1"')
   const args = ['-ec', commands, process.execPath, blockWith('README.md', 'new Redis')]
   const printed = await promisify(execFile)('/bin/sh', args, { cwd: `${ROOT}/packages/e2e`, env: {} })
