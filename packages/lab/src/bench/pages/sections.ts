@@ -2,10 +2,11 @@ import { KIND_SETS, type KindSetName } from '../kind/metrics.js'
 import { SETS, type SetName } from '../local/jobs/job.js'
 import { remarksOf, unhandledRejectionsOf } from '../local/jobs/run-jobs.js'
 import { estimate, schedule } from '../local/jobs/schedule.js'
-import { CLIENTS } from '../local/setup/clients.js'
+import { CLIENTS, OURS } from '../local/setup/clients.js'
+import { showValue } from '../show-value.js'
 import { headline } from './headline.js'
 import { paragraph, range } from './prose.js'
-import type { KindResultSets, ResultSets } from './results.js'
+import { clientsOf, figureOf, type KindResultSets, type ResultSets, totalOf } from './results.js'
 import {
   fullSizeTable,
   kubernetesTables,
@@ -62,10 +63,22 @@ const commands = (sets: ResultSets, onKind: KindResultSets): string => {
 const withRuns = ({ runs }: { readonly runs: number }, table: string): string =>
   `Each fault ran ${runs === 1 ? 'once' : `${runs} times`}.\n\n${table}`
 
+/** The planned failovers in which the hook has to share the processor with only one client. */
+const hookAlone = ({ hook }: ResultSets): string => {
+  const clients = clientsOf(hook, 'planned-scripts-lost')
+  const lost = clients.reduce((sum, client) => sum + totalOf(hook, ['planned-scripts'], 'lost', client), 0)
+  const { median } = figureOf(hook, 'planned-scripts-downtime', OURS)
+  return paragraph(
+    `With one client at a time, the ${clients.length} clients of the next table lost ${lost} writes in ${clients.length * hook.runs} ` +
+      `planned failovers on the recommended servers. Switchmaster's median downtime was then ${showValue(median, 'ms')}.`,
+  )
+}
+
 /** The generated sections of the pages, by name. */
 export const sectionsOf = (sets: ResultSets, onKind: KindResultSets): Readonly<Record<string, string>> => ({
   headline: headline(sets),
   recommended: withRuns(sets.recommended, recommendedTable(sets.recommended)),
+  hook: hookAlone(sets),
   plain: withRuns(sets.plain, plainTable(sets.plain)),
   'lost-machine': lostMachineTable(sets['lost-machine'], sets['ten-masters']),
   'full-size': withRuns(sets['full-size'], fullSizeTable(sets['full-size'])),

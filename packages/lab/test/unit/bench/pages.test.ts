@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url'
 import { expect, it } from 'vitest'
 import { KIND_SETS } from '../../../src/bench/kind/metrics.js'
 import { SETS } from '../../../src/bench/local/jobs/job.js'
-import { DURABLE, HEADLINE_CLIENTS, OURS, WITH_TIMEOUTS } from '../../../src/bench/local/setup/clients.js'
+import { CLIENTS, DURABLE, HEADLINE_CLIENTS, OURS, WITH_TIMEOUTS } from '../../../src/bench/local/setup/clients.js'
 import { DOWN_AFTER_MS } from '../../../src/bench/local/setup/cluster.js'
 import { throughputCases } from '../../../src/bench/local/speed/throughput-report.js'
 import { ROWS } from '../../../src/bench/local/speed/throughput-rows.js'
@@ -55,8 +55,11 @@ it.for(['recommended', 'plain', 'lost-machine', 'ten-masters'] as const)(
   },
 )
 
-it('supports the claim that the server scripts help every client', () => {
-  for (const name of HEADLINE_CLIENTS)
+it('supports the claim that the server scripts help every client, given CPU to spare', () => {
+  for (const { name } of CLIENTS) expect(figureOf(sets.hook, 'planned-scripts-lost', name).worst, name).toBe(0)
+  for (const name of [OURS, DURABLE, 'ioredis'])
+    expect(figureOf(sets.hook, 'planned-scripts-downtime', name).median, name).toBeLessThan(800)
+  for (const name of [OURS, DURABLE])
     expect(figureOf(sets.recommended, 'planned-recommended-lost', name).worst, name).toBe(0)
   for (const name of HEADLINE_CLIENTS) {
     const { median } = figureOf(sets.recommended, 'kill-recommended-downtime', name)

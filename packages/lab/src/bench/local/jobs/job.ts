@@ -47,6 +47,7 @@ export const RECOMMENDED_FAULTS: ReadonlyMap<Kind, string> = new Map([
 /** The scenarios of docs/benchmarks.md. Each set has its own result file, so that it can be measured alone. */
 export const SETS: Readonly<Record<SetName, ScenarioSet<Kind>>> = {
   recommended: { file: 'docs/benchmarks/recommended.json', kinds: [...RECOMMENDED_FAULTS.keys()] },
+  hook: { file: 'docs/benchmarks/hook.json', kinds: ['planned-scripts'] },
   plain: { file: 'docs/benchmarks/plain.json', kinds: ['planned', 'kill'] },
   speed: { file: 'docs/benchmarks/speed.json', kinds: ['throughput', 'latency', 'pending-memory', 'import', 'memory'] },
   overhead: { file: 'docs/benchmarks/overhead.json', kinds: ['loss-cost', 'fleet'] },
@@ -59,6 +60,7 @@ export const SETS: Readonly<Record<SetName, ScenarioSet<Kind>>> = {
 
 export type SetName =
   | 'recommended'
+  | 'hook'
   | 'plain'
   | 'speed'
   | 'overhead'
