@@ -53,7 +53,7 @@ export const startMonitoring = async (cluster: LocalCluster, { node, ...labels }
     // A cluster with all its servers on one node raises no alert.
     labels: i < cluster.nodes.length ? { ...labels, node } : labels,
   }))
-  const targets = [[{ targets: [`127.0.0.1:${clientPort}`] }], exporters]
+  const targets = [[{ targets: [`127.0.0.1:${clientPort}`], labels }], exporters]
   await writeFile(path('alerts.yaml'), shortened(await readFile(RULES, 'utf8')))
   await writeFile(path('prometheus.yaml'), await configuration(targets))
   const args = [`--config.file=${path('prometheus.yaml')}`, `--storage.tsdb.path=${path('figures')}`]
