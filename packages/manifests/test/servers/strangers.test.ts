@@ -24,7 +24,7 @@ test('pods with another password than those that live neither start nor get a ma
   expect(String(await master.ask('ROLE'))).toMatch(/^master/)
 
   // The master comes back as a stranger: it leaves it to the one that lives, which the sentinels promote.
-  await restarted(master)
+  await waiting(master, await restarted(master))
   await until(async () => String(await other.ask('ROLE')).startsWith('master') || undefined, {
     timeoutMs: 30_000,
     what: `${other.name} to be promoted`,
