@@ -39,9 +39,8 @@ export function packAll(folder, env) {
 const quoted = (word) => (/^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`)
 
 /** `npm pack` copies the tarball into the project and prints its name, so the lockfile works in every checkout. */
-export const installLine = (clone, name, flags = name === 'client' ? [] : ['--save-dev']) =>
+export const installLine = (clone, name) =>
   [
-    'npm install',
-    ...flags,
+    name === 'client' ? 'npm install' : 'npm install --save-dev',
     `"./vendor/$(mkdir -p vendor && npm pack -s --pack-destination vendor ${quoted(join(clone, 'tarballs'))}/*-${name}-*.tgz)"`,
   ].join(' ')

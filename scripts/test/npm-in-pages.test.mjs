@@ -15,7 +15,7 @@ it('the pages name commands of npm that there are', () => {
 
 const CLONE = '/path/to/switchmaster'
 const INSTALL_LINES = ['client', 'e2e', 'manifests'].flatMap((name) => [
-  ...[[], ['--save-dev']].map((flags) => installLine(CLONE, name, flags)),
+  installLine(CLONE, name),
   // A global tool has no project to keep its tarball in.
   `npm install --global ${CLONE}/tarballs/*-${name}-*.tgz`,
 ])

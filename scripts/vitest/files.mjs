@@ -50,9 +50,9 @@ export const failover = [
  * bound on a duration, runs no writers at full speed, and writes nothing into the checkout.
  */
 export const paired = [
-  `${CLIENT}/{drop-in,readiness,standalone}.test.ts`,
+  `${CLIENT}/{drop-in,ordinary-object,readiness,snippets,standalone}.test.ts`,
   `${CLIENT}/cache/{announcements,connection,replies,server-work,traffic}.test.ts`,
-  `${CLIENT}/cli/{conf-files,diagnosis,refused-writes,switchover,watch}.test.ts`,
+  `${CLIENT}/cli/{conf-files,diagnosis,progress,refused-writes,switchover,watch}.test.ts`,
   `${CLIENT}/cli/layouts/*.test.ts`,
   `${CLIENT}/commands/command-table.test.ts`,
   `${CLIENT}/connection/{joined-writes,retries,tls}.test.ts`,
@@ -77,7 +77,7 @@ export const paired = [
   `${MANIFESTS}/{crash,external,fallback,handover,operator,persistence,restore,restore-conf}.test.ts`,
   `${MANIFESTS}/portable/{election,listener}.test.ts`,
   `${MANIFESTS}/{slow-data,slow-peers,status,straggler,strangers,wake,without-dns}.test.ts`,
-  `${HARNESS}/{deprecated,final-state,hooks/driver,secure,slow-data,teardown}.test.ts`,
+  `${HARNESS}/{deprecated,final-state,hooks/driver,secure,slow-data,teardown,types-without-peers}.test.ts`,
 ]
 
 /** Long rounds on real processes, which run only with ROUNDS=all. */

@@ -15,7 +15,9 @@ import { going } from './going.js'
 import { CLONE, installLinesOf, pack, ROOT } from './installed.js'
 
 const TARBALL_WAYS = ['npm', 'pnpm', ...atNight('yarn')]
-const WAYS = ['git', ...TARBALL_WAYS]
+/** An install from git builds the whole workspace again. */
+const GIT_WAYS = atNight('git')
+const WAYS = [...GIT_WAYS, ...TARBALL_WAYS]
 
 /** Increments a counter at the start, and again for each line of input. */
 const PROGRAM = `import { Redis } from '@switchmaster/client'
@@ -152,18 +154,16 @@ describe('installed outside the checkout: from git, and from the tarballs with e
     await expect(sh(`node -e "${code}"`, join(base, 'pnpm'))).resolves.toBe('')
   })
 
-  it.each([
-    ['git', 'client'],
-    ['npm', 'client'],
-    ['npm', 'e2e'],
-    ['npm', 'manifests'],
-  ])('%s: every link and picture in the pages of %s leads to a file of that package', async (way, name) => {
-    const cwd = packageIn(way, name)
-    const pages = globSync('**/*.md', { cwd }).filter((page) => !page.startsWith('node_modules/'))
-    expect(pages).toEqual(expect.arrayContaining([...PAGES, 'docs/guarantees.md']))
-    expect(await sh(`find docs -type f ! -name '*.md' ! -name '*.svg'`, cwd)).toBe('')
-    expect(pages.flatMap((page) => deadLinks(cwd, page).map((href) => `${page}: ${href}`))).toEqual([])
-  })
+  it.each([...GIT_WAYS.map((way) => [way, 'client']), ['npm', 'client'], ['npm', 'e2e'], ['npm', 'manifests']])(
+    '%s: every link and picture in the pages of %s leads to a file of that package',
+    async (way, name) => {
+      const cwd = packageIn(way, name)
+      const pages = globSync('**/*.md', { cwd }).filter((page) => !page.startsWith('node_modules/'))
+      expect(pages).toEqual(expect.arrayContaining([...PAGES, 'docs/guarantees.md']))
+      expect(await sh(`find docs -type f ! -name '*.md' ! -name '*.svg'`, cwd)).toBe('')
+      expect(pages.flatMap((page) => deadLinks(cwd, page).map((href) => `${page}: ${href}`))).toEqual([])
+    },
+  )
 
   it.each(WAYS)('%s: a copy of server/ has the Compose example and the alerts, and installs the hook', async (way) => {
     const cwd = join(base, way, 'server')
@@ -179,22 +179,25 @@ describe('installed outside the checkout: from git, and from the tarballs with e
     )
   })
 
-  it.each(['git', 'npm'])('%s: the client has exactly the declaration files that the compiler reads', async (way) => {
-    const cwd = join(base, way)
-    const imports = ['', '/otel', '/register'].map((entry) => `import '@switchmaster/client${entry}'\n`).join('')
-    const files = ['types.mts', 'types.cts']
-    for (const file of files) await writeFile(join(cwd, file), imports)
-    const compilerOptions = {
-      module: 'nodenext',
-      types: ['node'],
-      typeRoots: [`${ROOT}/node_modules/@types`],
-      paths: { '@opentelemetry/api': [`${ROOT}/packages/client/node_modules/@opentelemetry/api`] },
-    }
-    await writeFile(join(cwd, 'tsconfig.json'), JSON.stringify({ files, compilerOptions }))
-    const listed = await sh(`${ROOT}/node_modules/.bin/tsc --noEmit --listFiles`, cwd)
-    const read = listed.match(/(?<=@switchmaster\/client\/).*/g) ?? []
-    expect(globSync('**/*.d.{ts,mts}', { cwd: packageIn(way, 'client') }).sort()).toEqual(read.toSorted())
-  })
+  it.each([...GIT_WAYS, 'npm'])(
+    '%s: the client has exactly the declaration files that the compiler reads',
+    async (way) => {
+      const cwd = join(base, way)
+      const imports = ['', '/otel', '/register'].map((entry) => `import '@switchmaster/client${entry}'\n`).join('')
+      const files = ['types.mts', 'types.cts']
+      for (const file of files) await writeFile(join(cwd, file), imports)
+      const compilerOptions = {
+        module: 'nodenext',
+        types: ['node'],
+        typeRoots: [`${ROOT}/node_modules/@types`],
+        paths: { '@opentelemetry/api': [`${ROOT}/packages/client/node_modules/@opentelemetry/api`] },
+      }
+      await writeFile(join(cwd, 'tsconfig.json'), JSON.stringify({ files, compilerOptions }))
+      const listed = await sh(`${ROOT}/node_modules/.bin/tsc --noEmit --listFiles`, cwd)
+      const read = listed.match(/(?<=@switchmaster\/client\/).*/g) ?? []
+      expect(globSync('**/*.d.{ts,mts}', { cwd: packageIn(way, 'client') }).sort()).toEqual(read.toSorted())
+    },
+  )
 
   it('a program in each project writes through a killed master', async () => {
     await using cluster = await startLocal({ replicas: 2, sentinels: 3, downAfterMs: 1000 })

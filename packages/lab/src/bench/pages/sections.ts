@@ -3,10 +3,9 @@ import { SETS, type SetName } from '../local/jobs/job.js'
 import { remarksOf, unhandledRejectionsOf } from '../local/jobs/run-jobs.js'
 import { estimate, schedule } from '../local/jobs/schedule.js'
 import { CLIENTS, OURS } from '../local/setup/clients.js'
-import { showValue } from '../show-value.js'
 import { headline } from './headline.js'
 import { paragraph, range } from './prose.js'
-import { clientsOf, figureOf, type KindResultSets, type ResultSets, totalOf } from './results.js'
+import { clientsOf, figureOf, type KindResultSets, type ResultSets, show, totalOf } from './results.js'
 import {
   fullSizeTable,
   kubernetesTables,
@@ -70,7 +69,7 @@ const hookAlone = ({ hook }: ResultSets): string => {
   const { median } = figureOf(hook, 'planned-scripts-downtime', OURS)
   return paragraph(
     `With one client at a time, the ${clients.length} clients of the next table lost ${lost} writes in ${clients.length * hook.runs} ` +
-      `planned failovers on the recommended servers. Switchmaster's median downtime was then ${showValue(median, 'ms')}.`,
+      `planned failovers on the recommended servers. Switchmaster's median downtime was then ${show(median, 'ms')}.`,
   )
 }
 
