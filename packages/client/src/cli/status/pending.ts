@@ -10,6 +10,7 @@ import type { NodeReport } from './node-report.js'
 
 const ofNode = (node: NodeReport, info: Fields, master: Fields): string | false => {
   if (node.progress) return `is ${progressAsText(node.progress)}`
+  if (node.state === 'unreachable') return `is unreachable (${node.problem})`
   if (node.state !== 'up') return node.state === 'other-role' ? 'has the wrong role' : `is ${node.state}`
   if (info.master_replid === undefined) return 'refuses INFO'
   if (info.aof_last_write_status === 'err') return 'cannot write to its AOF'
@@ -27,7 +28,7 @@ const isCurrent = (record: Fields, info: Fields): boolean =>
   (record['slave-priority'] !== '0' || !numberIn(info, 'slave_priority'))
 
 const ofSentinel = (observation: Observation, { seen }: SentinelSeen, master: NodeReport): string | false => {
-  if (seen.type === 'unreached') return 'is unreachable'
+  if (seen.type === 'unreached') return `is unreachable (${seen.reason})`
   if (!seen.watches || !sameAddress(seen.watches.master, master)) return 'does not name the master'
   if (seen.info.sentinel_tilt === '1') return 'is in TILT mode'
   const records = [seen.watches.record, ...seen.watches.replicas]

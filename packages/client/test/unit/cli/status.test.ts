@@ -149,7 +149,7 @@ describe('what a rolling restart waits for', () => {
   const sending = masterAt(6379, { info: { rdb_bgsave_in_progress: '1', current_fork_perc: '12.50' } })
 
   it.each([
-    ['6380 is unreachable', [{ host: HOST, port: 6380, seen: unreached('route') }]],
+    ['6380 is unreachable (WRONGPASS)', [{ host: HOST, port: 6380, seen: unreached('route', 'WRONGPASS') }]],
     ['has the wrong role', [masterAt(6380)]],
     ['loading its files (99%)', replica({ loading: '1', loading_loaded_perc: '99.99' })],
     ['waiting for the master', [listing('wait_bgsave'), ...replica({ master_link_status: 'down' })]],
