@@ -180,6 +180,9 @@ report_unloadable_files() {
 [ $# = 1 ] || fail 'usage: supervise.sh /path/to/redis.conf'
 read_settings
 ! node_replies "$host_address" || fail "a server is already running at $host_address. Stop it first."
+# A new node would mistake that server's role for its own. A restart skips this query, which can take a second behind NAT.
+[ -e "$STATE_DIR/started" ] || [ -z "$(run_id_from ask_node "$SELF")" ] ||
+  fail "another server is running at $SELF. Set SWITCHMASTER_ADDRESS to this node's own address."
 mkdir -p "$STATE_DIR" || log "WARNING: cannot write to $DATA_DIR"
 RUN_DIR=$(mktemp -d || mktemp -d -p /dev/shm) || fail 'cannot create a temporary folder. Set TMPDIR.'
 trap 'rm -rf "$RUN_DIR"' EXIT
