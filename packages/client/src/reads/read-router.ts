@@ -340,8 +340,8 @@ class MainConnection implements MasterNode {
     read.route.owner = this
     this.#reads.add(read)
     onSettled(read, () => this.#reads.delete(read))
-    // A script that returns from a replica still waits here. It may write although it is declared read-only.
-    if (!(read.route.script && read.isRouted)) this.#send(read)
+    // A read that returns from a replica still waits here, and a command must not be in one queue twice.
+    if (!read.isRouted) this.#send(read)
   }
 
   /** The reads that wait here. Forgets the others. */

@@ -31,6 +31,17 @@ it.for([
   expect(code, output).toBe(0)
 })
 
+it.for([
+  ['a read returns from a replica to a durable connection', 'durable', '1374101517'],
+  ['the program selects a database while ioredis connects', 'faults', '1374101613'],
+] as const)('finds no difference when %s', async ([, mode, seed], { signal }) => {
+  const { code, output } = await runDifferential(
+    ['--simulate', '--hooks', '--mode', mode, '--seeds', seed, '--no-shrink'],
+    signal,
+  )
+  expect(code, output).toBe(0)
+})
+
 it('fails on an unhandled rejection, and prints a command that replays the shrunk program', async ({ signal }) => {
   const by = "reconsider() { Promise.reject(new Error('planted'));"
   const copy = await copyWith({ changes: [{ file: 'delivery/changeover.js', replace: 'reconsider() {', by }] })
