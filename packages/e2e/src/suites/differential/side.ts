@@ -139,11 +139,14 @@ export abstract class Side {
     return redis
   }
 
-  /** Creates a connection. Without an offline queue a program has to wait for it to be ready. */
+  /** Without an offline queue, a program has to wait until a connection is ready. */
+  protected get awaitsReady(): boolean {
+    return !this.options.enableOfflineQueue
+  }
+
   async open(name: string, opening?: Opening): Promise<void> {
     const redis = this.connection(name, opening)
-    if (this.options.enableOfflineQueue) return
-    await (redis.options.lazyConnect ? redis.connect() : once(redis, 'ready'))
+    if (this.awaitsReady) await (redis.options.lazyConnect ? redis.connect() : once(redis, 'ready'))
   }
 
   /** Ends a connection that has done its work, so that it does not have to come back after every cut. */
@@ -216,6 +219,11 @@ export abstract class Side {
 
 /** Plain ioredis on a master that never changes. What ioredis lacks is the same command on the same connection. */
 export class Reference extends Side {
+  /** During its handshake, ioredis lets SELECT overtake the offline queue, whose writes then reach the wrong database. */
+  protected override get awaitsReady(): boolean {
+    return true
+  }
+
   protected create(): IORedis {
     return this.plain()
   }
