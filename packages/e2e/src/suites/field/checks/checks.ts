@@ -1,5 +1,6 @@
 import type { FieldEvidence, Round } from '../record.js'
 import { baseline } from './baseline.js'
+import { blocked } from './blocked.js'
 import { durable } from './durable.js'
 import { quiet } from './quiet.js'
 import { resources } from './resources.js'
@@ -7,7 +8,7 @@ import { responsive } from './responsive.js'
 import { resyncs } from './resyncs.js'
 import { served } from './served.js'
 
-const CHECKS = { quiet, resources, responsive, baseline, served, durable, resyncs }
+const CHECKS = { quiet, blocked, resources, responsive, baseline, served, durable, resyncs }
 
 /** The violations of one round, each with the name of its check in front. */
 export const checkRound = (evidence: FieldEvidence, round: Round): readonly string[] =>

@@ -1,4 +1,5 @@
 import type { FieldEvidence, Incident, Round } from '../record.js'
+import { isBlockedWarning, mayBlockWrites } from './blocked.js'
 import { observedIn, quietPartOf, type RoundCheck, TESTED, tally } from './check.js'
 
 /**
@@ -17,6 +18,8 @@ export const quiet: RoundCheck = (evidence, round) =>
     const period = round.fault === 'none' ? round : quietPartOf(round)
     const texts = observedIn(evidence.observations[role], 'incident', period)
       .filter((incident) => !isDueToLag(evidence, round, incident))
+      // The check `blocked` compares these with the application's writes.
+      .filter((incident) => !(mayBlockWrites(round) && isBlockedWarning(incident)))
       .map(({ what, detail }) => `${what} (${detail})`)
     return texts.length === 0 ? [] : [`${role}: without a fault, ${tally(texts)}`]
   })

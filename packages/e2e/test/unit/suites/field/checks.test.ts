@@ -68,6 +68,32 @@ describe.each(['close', 'error', 'warning', 'lease-expired'] as const)('an incid
   })
 })
 
+describe('a warning of blocked writes behind a large value', () => {
+  const round = { ...roundAt(1, 'none'), name: 'large-value' }
+  const slow = without('set', 31_000, 45_000)
+  const warning = (at: number): Observation => ({
+    kind: 'incident',
+    at,
+    what: 'warning',
+    detail: 'm: writes are waiting for replicas',
+  })
+  const unfounded = [expect.stringMatching(/^blocked: default: a warning although writes were not blocked/)]
+
+  it('is required', () => {
+    expect(check([...slow, warning(36_500)], slow, round)).toEqual([])
+    expect(check(slow, slow, round)).toEqual(['blocked: default: no warning although writes waited for 14.0 s'])
+  })
+
+  it('fails unless the writes have waited for five seconds', () => {
+    expect(check(plus(warning(36_500)), healthy(), round)).toEqual(unfounded)
+    expect(check([...slow, warning(35_000), warning(36_500)], slow, round)).toEqual(unfounded)
+  })
+
+  it('fails in any other round without a fault', () => {
+    expect(check([...slow, warning(36_500)], slow, roundAt(1, 'none'))).toEqual([expect.stringMatching(/^quiet: /)])
+  })
+})
+
 describe('resources', () => {
   it.each([
     [{ heapBytes: 30 * MIB, unsettledBytes: 10 * MIB }, '30.0 MiB of heap instead of 20.0 MiB of heap'],
