@@ -32,10 +32,15 @@ const products: Worker<AppWorkerContext> = {
   count: 1,
   begin: ({ pages, monitor }) => {
     let requests = 0
+    const filling = new Set<number>()
     const serve = async (id: number): Promise<void> => {
-      if (await monitor.track('product', pages.get(`product:${id}`))) return
+      const product = await monitor.track('product', pages.get(`product:${id}`))
+      // The misses of a whole outage arrive together. Their uploads would depend on which random TTLs had expired, not on the client.
+      if (product || (product === null && filling.has(id))) return
+      filling.add(id)
       void monitor.track('fill', pages.set(`page:${id}`, randomBytes(PAGE_BYTES), 'EX', PAGE_SECONDS), PAGE_BYTES)
-      void monitor.track('fill', pages.set(`product:${id}`, id, 'EX', randomInt(PAGE_SECONDS / 2, PAGE_SECONDS)))
+      await monitor.track('fill', pages.set(`product:${id}`, id, 'EX', randomInt(PAGE_SECONDS / 2, PAGE_SECONDS)))
+      filling.delete(id)
     }
     return async () => void serve(requests++ % PRODUCTS)
   },
