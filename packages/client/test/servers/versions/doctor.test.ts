@@ -114,7 +114,7 @@ describe.concurrent('doctor', () => {
     await redis.events.waitFor(isPromotion, { timeoutMs: 30_000 })
   })
 
-  it('advises only commands that this server accepts', async () => {
+  it('advises only commands that this server accepts', async ({ expect }) => {
     await using redis = await start()
     const { master } = redis
     const [replica] = redis.replicas as readonly [LocalNode]
