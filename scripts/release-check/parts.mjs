@@ -29,6 +29,8 @@ const explore = ({ isDurable, seeds, report }, count, jobs = REAL_TIME_JOBS) => 
     String(jobs),
     '--report',
     report,
+    // Shrinking one schedule can take half an hour.
+    '--no-shrink',
     ...flags,
   ]
   // A seed also draws the client's options, and only about one in nine draws the defaults.
