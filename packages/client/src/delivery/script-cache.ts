@@ -20,6 +20,8 @@ export class ScriptCache {
   reset(): void {
     this.#confirmed = new Map()
     this.#reloaded = new Set()
+    // The rest of an open transaction can be written again without its MULTI.
+    this.#attempt = {}
   }
 
   /** A single command is written again. */

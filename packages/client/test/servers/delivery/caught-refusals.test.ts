@@ -50,6 +50,10 @@ const FORMS: Record<string, (redis: Redis) => Promise<unknown>> = {
     await redis.multi({ pipeline: false })
     return Promise.all([redis.eval(CARELESS, 1, 'n'), redis.exec(), redis.ping()])
   },
+  'defineCommand in an open MULTI': async (redis) => {
+    await redis.multi({ pipeline: false })
+    return Promise.all([(redis as Redis & WithScript).careless('n'), redis.exec()])
+  },
 }
 
 describe('on a master without replicas, a script that catches errors', () => {
