@@ -112,7 +112,7 @@ export class Queues {
     return dropped.reverse()
   }
 
-  /** Makes these commands in flight the first, in this order, so that they get the next replies. */
+  /** Makes these commands in flight the first, in this order, so that they get the next replies. Each must be there only once. */
   moveToFront(commands: readonly Sendable[]): void {
     const queue = this.#client.commandQueue
     // The queue's own methods may be watched, and no command is leaving.

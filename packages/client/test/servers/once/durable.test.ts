@@ -43,6 +43,21 @@ it('counts replicas, and tells an executed write from one that it has kept back'
   expect(await all.incr('n')).toBe(4)
 })
 
+it('answers every command behind a pipeline that is executed twice while the replicas lag', async () => {
+  const { cluster } = stage
+  const redis = await stage.client({ durable: true })
+  await redis.incr('n')
+  for (const replica of cluster.replicas) await cluster.pause(replica)
+  const first = redis.incr('n')
+  await redis.get('other')
+  const pipeline = redis.pipeline().get('other')
+  const later = [pipeline.exec(), redis.incr('n'), pipeline.exec(), redis.incr('n')]
+  await redis.get('other')
+  for (const replica of cluster.replicas) await cluster.resume(replica)
+  expect(await Promise.all([first, ...later])).toEqual([2, [[null, null]], 3, [[null, null]], 4])
+  expect(redis.stats().reconnects).toBe(0)
+})
+
 it('holds writes without an offline queue when a demotion ends its WAIT', async () => {
   const { cluster } = stage
   const redis = await stage.client({ durable: true, enableOfflineQueue: false })
