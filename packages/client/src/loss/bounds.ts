@@ -19,13 +19,17 @@ export type Fate = 'kept' | 'missing' | 'cut-off' | 'unknown'
 
 /** Proofs come before assumptions. */
 export const fateOf = (span: Span, { shared, progress, lostSince, storedBy, everywhereUpTo }: Evidence): Fate => {
+  let isBeyondMarker = false
   if (progress && span.positions) {
     if (span.positions.last <= progress.done && !span.isBypassed) return 'kept'
-    if (span.positions.first > reachOf(span, progress.done) && progress.done >= progress.exactFrom) return 'missing'
+    isBeyondMarker = span.positions.last > progress.done && progress.done >= progress.exactFrom
+    if (isBeyondMarker && span.positions.first > reachOf(span, progress.done)) return 'missing'
   }
   const isThere = hasWrite(shared, span.upTo, span.after)
   if (isThere) return 'kept'
   if (isThere === false || (lostSince !== undefined && span.notBefore >= lostSince)) return 'cut-off'
+  // An assumption that keeps a write outside a batch would keep the marker's update behind it too.
+  if (isBeyondMarker) return 'unknown'
   if (storedBy !== undefined && span.by <= storedBy) return 'kept'
   return everywhereUpTo !== undefined && (span.isEverywhere || span.upTo <= everywhereUpTo) ? 'kept' : 'unknown'
 }

@@ -142,6 +142,16 @@ it.each([
   expect(merged.atMost).toBe(bounds.atMost)
 })
 
+it.each([{ storedBy: Infinity }, { everywhereUpTo: Infinity }])(
+  'a write outside a batch that the marker lacks stays in doubt despite %o',
+  (assumption) => {
+    const [batch, pop, other] = spansWith([1, 2], [3], [4]) as [Span, Span, Span]
+    pop.unmarked = { markedBefore: 2, upTo: 3 }
+    const evidence = { shared: UNRELATED, progress: { done: 2, exactFrom: 0 }, ...assumption }
+    expect(boundsOf(divide([batch, pop, other], 2), evidence)).toMatchObject({ atLeast: 1, atMost: 2 })
+  },
+)
+
 it('a large merged span drops its positions, and only widens the bounds', () => {
   const odd = (from: number) => Array.from({ length: 3000 }, (_, index) => from + 2 * index)
   const spans = divide(compact(spansWith(odd(1), odd(6001)), 1, 0, 0), 7000)
