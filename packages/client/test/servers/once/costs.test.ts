@@ -94,7 +94,8 @@ it('a script that always writes is soon no longer checked', async () => {
   expect((await stage.calls('info')) - before).toBeLessThan(20)
 })
 
-it.runIf(process.platform === 'linux')('a large value is not copied, and a large reply at most twice', async () => {
+it('a large value is not copied, and a large reply at most twice', async (ctx) => {
+  ctx.skip(process.platform !== 'linux', "needs /proc for the server's peak memory")
   const value = Buffer.alloc(30 << 20)
   const peaksWith = async (options: object): Promise<number[]> => {
     const own = await Stage.start(1)
