@@ -75,7 +75,7 @@ export const paired = [
   `${CLIENT}/switchover/switchover-{safety,wake}.test.ts`,
   `${CLIENT}/topology/{quarantine,sharing,unused}.test.ts`,
   `${MANIFESTS}/{crash,external,fallback,handover,operator,persistence,restore,restore-conf}.test.ts`,
-  `${MANIFESTS}/portable/{address,election,listener}.test.ts`,
+  `${MANIFESTS}/portable/{address,election,listener,priority}.test.ts`,
   `${MANIFESTS}/{slow-data,slow-peers,status,straggler,strangers,wake,without-dns}.test.ts`,
   `${HARNESS}/{deprecated,final-state,hooks/driver,secure,slow-data,teardown,types-without-peers}.test.ts`,
 ]

@@ -17,6 +17,7 @@ LOG_NAME=supervisor
 . "$SCRIPTS/core-switchover.sh"
 . "$SCRIPTS/supervise-conf.sh"
 . "$SCRIPTS/supervise-memory.sh"
+. "$SCRIPTS/supervise-priority.sh"
 . "$SCRIPTS/supervise-role.sh"
 . "$SCRIPTS/supervise-checks.sh"
 
@@ -126,6 +127,7 @@ files_were_replaced() {
 prepare_start() {
   local is_restore=''
   undo_temporary_settings
+  repair_saved_priority
   [ -w "$CONF" ] || log "WARNING: $CONF is not writable, so this node cannot restart as master after its promotion"
   ! includes_role || log "WARNING: an included file has replicaof, so this node cannot restart as master after its promotion. Move the line to $CONF"
   if files_were_replaced; then is_restore=yes; else rm -f "$STATE_DIR/master-files"; fi
@@ -198,7 +200,9 @@ if [ "$REPLY" != "$role_master" ] && [ -n "$role_master" ]; then
 elif [ "$REPLY" != "$role_master" ]; then
   log "WARNING: starting as a replica of $REPLY instead, because that replicaof line cannot be removed"
 fi
-start_server "$CONF" "$@"
+temporary_priority=$(unsynced_priority)
+start_server "$CONF" "$@" ${temporary_priority:+--replica-priority "$temporary_priority"}
+[ -z "$temporary_priority" ] || restore_priority_after_sync "$temporary_priority" &
 while sleep_while_running 1; do true >"$STATE_DIR/alive"; done 2>/dev/null &
 check_until_ok 3 access &
 check_until_ok 30 membership &

@@ -201,19 +201,26 @@ export const forceFullResync = async (cluster: Deployment, master: ClusterNode):
   await cluster.until('the full resync to begin', async () => (await syncs()) >= before + cluster.nodes.length - 1)
 }
 
-/** Replaces a replica's disk, and crashes the master while that replica is still empty. */
+/** The priority that a replica with the default settings has until its first sync. */
+const UNSYNCED_PRIORITY = { plain: 100, supervisor: 1_900_000_100, pods: 0 }
+
+/** Replaces a replica's disk. The replica stays empty, because the master's snapshot is slow. */
+export const beginFirstSync = async (cluster: Deployment, master: ClusterNode, fresh: ClusterNode): Promise<void> => {
+  await slowSaves(cluster, master, 90)
+  await cluster.powerOff(fresh)
+  eraseDisk(cluster, fresh)
+  await cluster.start(fresh)
+  await cluster.untilListed(fresh, UNSYNCED_PRIORITY[cluster.variant])
+  await ageFiles()
+  expect(await cluster.ask(fresh, 'DBSIZE'), 'keys of the new replica').toBe(0)
+}
+
 export const crashDuringFirstSync = async (
   cluster: Deployment,
   master: ClusterNode,
   fresh: ClusterNode,
 ): Promise<void> => {
-  await slowSaves(cluster, master, 90)
-  await cluster.powerOff(fresh)
-  eraseDisk(cluster, fresh)
-  await cluster.start(fresh)
-  await cluster.untilListed(fresh, cluster.variant === 'pods' ? 0 : 100)
-  await ageFiles()
-  expect(await cluster.ask(fresh, 'DBSIZE'), 'keys of the new replica').toBe(0)
+  await beginFirstSync(cluster, master, fresh)
   await crashAndRestart(cluster, master)
 }
 

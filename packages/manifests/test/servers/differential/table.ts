@@ -477,6 +477,44 @@ const crashes: Row[] = [
     }),
   ),
   {
+    name: "the master's host fails during a replica's first sync, and the other has priority 200",
+    data: ['old'],
+    plainMayLose: 'Sentinel prefers the empty replica',
+    async onHosts(cluster, master, fresh, complete) {
+      await steps.setPriority(cluster, complete, 200)
+      await steps.beginFirstSync(cluster, master, fresh)
+      await cluster.powerOff(master)
+      await cluster.until('a new master', async () => (await cluster.master()) !== master)
+      await cluster.start(master)
+    },
+  },
+  {
+    name: "the sentinels restart after an unannounced promotion, during the other replica's first sync",
+    isMain: true,
+    data: ['old'],
+    plainMayLose: 'a restarted sentinel knows no offset of the promoted replica',
+    async onHosts(cluster, master, fresh, complete) {
+      await steps.beginFirstSync(cluster, master, fresh)
+      await cluster.powerOff(...cluster.sentinels, master)
+      await cluster.ask(complete, 'REPLICAOF', 'NO', 'ONE')
+      await cluster.start(...cluster.sentinels)
+      await cluster.until('a new master', async () => (await cluster.master()) !== master)
+      await cluster.start(master)
+    },
+  },
+  {
+    name: "a replica's host restarts after its settings were saved during its first sync",
+    data: ['old'],
+    settings: { 'replica-priority': '100' },
+    async onHosts(cluster, master, fresh) {
+      await steps.beginFirstSync(cluster, master, fresh)
+      await cluster.ask(fresh, 'CONFIG', 'REWRITE')
+      await cluster.powerOff(fresh)
+      await steps.slowSaves(cluster, master, 0)
+      await cluster.start(fresh)
+    },
+  },
+  {
     name: "the master's host restarts while its only replica resyncs",
     layout: { nodes: 2, downAfterMs: 30_000, config: { appendfsync: 'always', ...steps.SMALL_BACKLOG } },
     data: ['old', 'new'],
