@@ -1,5 +1,6 @@
 import { messageOf } from '../../base/errors.js'
 import { abortable } from '../../base/wait.js'
+import { stopsClock } from '../../faults/fault.js'
 import { RpcProcess } from '../../processes/rpc.js'
 import { nodeCommand, Subprocess } from '../../processes/subprocess.js'
 import { judgeRun, type Result } from './judge-run.js'
@@ -14,18 +15,21 @@ export interface Runner extends Disposable {
   run(plan: Plan, folder: string, signal: AbortSignal): Promise<Result>
 }
 
-/** Longer than every limit within the schedule together. */
+/** This is longer than all limits together in a schedule of one round. */
 const LIMIT_MS = 240_000
+
+/** A step that waits for the cluster has its own limit of a minute. */
+const limitOf = ({ steps }: Plan): number => LIMIT_MS + 60_000 * steps.filter(({ fault }) => stopsClock(fault)).length
 
 export class RealTimeRunner implements Runner {
   readonly tries = 2
 
-  async run(_: Plan, folder: string, signal: AbortSignal): Promise<Result> {
+  async run(plan: Plan, folder: string, signal: AbortSignal): Promise<Result> {
     const command = nodeCommand(new URL('./run-plan-main.js', import.meta.url), [folder], ['--enable-source-maps'])
     const child = new Subprocess(command, { detached: true, outputLimit: 8_000 })
     const end = (): void => child.kill('SIGTERM')
     signal.addEventListener('abort', end, { once: true })
-    const { code } = await child.waitOrKill(LIMIT_MS)
+    const { code } = await child.waitOrKill(limitOf(plan))
     signal.removeEventListener('abort', end)
     signal.throwIfAborted()
     if (code === 0) return judgeRun(folder)
