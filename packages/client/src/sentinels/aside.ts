@@ -46,4 +46,9 @@ export class EventLimit {
     }
     return ++this.#events <= MOST_EVENTS
   }
+
+  /** The time spent on an event does not count, or a slow process would never reach the limit. */
+  handled(tookMs: number): void {
+    this.#since += tookMs
+  }
 }

@@ -301,12 +301,15 @@ export class Watcher implements Sentinels {
   #event(entry: Entry, event: SentinelEvent): void {
     const watching = this.#watching(event.name)
     if (watching.length === 0) return
-    if (!entry.eventLimit.allows(this.#world.clock.now())) {
+    const { clock } = this.#world
+    const receivedAt = clock.now()
+    if (!entry.eventLimit.allows(receivedAt)) {
       this.putAside(entry.key, 'floods')
       return
     }
     if (event.type === 'sentinel-back') this.hurry(endpointKey(this.translate(event.sentinel)))
     for (const watch of watching) watch.event(entry.key, event, this.translate)
+    entry.eventLimit.handled(clock.now() - receivedAt)
   }
 
   #answer(entry: Entry, name: string, answer: Answer): void {

@@ -3,6 +3,7 @@ import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from 'vitest'
 import { until } from '../../../../e2e/src/base/wait.js'
 import { type Distortion, LyingSentinel } from '../../../../e2e/src/faults/lying-sentinel.js'
 import { type LocalCluster, startLocal } from '../../../../e2e/src/index.js'
+import { compute } from '../../../../e2e/src/workloads/mixed/workers/load.js'
 import { errorsOf, optionsFor, placeOf, told } from '../support.js'
 
 let cluster: LocalCluster
@@ -48,6 +49,13 @@ it('a sentinel that says too much is put aside, and counts as one that is not he
   expect(redis.topology.quorum.status).toBe('held')
   expect(await redis.set('key', '1')).toBe('OK')
   expect(redis.topology.unheard).toHaveLength(1)
+})
+
+it('a flood is recognized by a process that handles only 300 events a second', async () => {
+  const aside = told(redis, 'sentinel-put-aside')
+  redis.topology.on('candidate-selected', () => compute(3))
+  announce(1000)
+  expect(await aside).toMatchObject({ reason: 'floods' })
 })
 
 it('a sentinel that announces failovers which do not come is put aside', async () => {
