@@ -37,6 +37,9 @@ const fieldOf = (reply: unknown, name: string): string | undefined => {
   return fields[fields.indexOf(name) + 1]
 }
 
+/** The supervisor adds this to a replica's priority until it has synced. */
+export const UNSYNCED_BASE = 1_900_000_000
+
 /** A cluster as its operator sees it. Subclasses run the servers on hosts or as pods. */
 export abstract class Deployment<Node extends ClusterNode = ClusterNode> implements AsyncDisposable {
   abstract readonly variant: Variant
@@ -144,6 +147,9 @@ export abstract class Deployment<Node extends ClusterNode = ClusterNode> impleme
         const isLinked = node === master || info.master_link_status === 'up'
         if (!isLinked || info.master_replid !== history || Number(info.master_repl_offset) < Number(offset))
           throw new Error(`${node.name} is not in sync with ${master.name}.`)
+        // The supervisor's start ends with this step, a moment after the sync.
+        if (Number(info.slave_priority) > UNSYNCED_BASE)
+          throw new Error(`${node.name} still has its temporary priority.`)
         if (node !== rewriting && (info.aof_rewrite_in_progress !== '0' || info.aof_rewrite_scheduled !== '0'))
           throw new Error(`${node.name} is rewriting its AOF.`)
       }

@@ -11,7 +11,7 @@ import type { ServerProcess } from '../../../../e2e/src/clusters/local/server-pr
 import { beginActivity, FILLER } from '../../../../e2e/src/clusters/local/slow-data.js'
 import { startWithSettings } from '../../../../e2e/src/clusters/local/start.js'
 import { BATCH_SIZE } from './compare.js'
-import { type Deployment, REPLY_TIMEOUT_MS } from './deployment.js'
+import { type Deployment, REPLY_TIMEOUT_MS, UNSYNCED_BASE } from './deployment.js'
 import { cli, type Disk, dumpOf, edit, eraseDisk, moveDataAway, moveToSmallDisk, temporaryFilesOf } from './files.js'
 import type { Hosts } from './hosts.js'
 import { Pods } from './pods.js'
@@ -202,7 +202,7 @@ export const forceFullResync = async (cluster: Deployment, master: ClusterNode):
 }
 
 /** The priority that a replica with the default settings has until its first sync. */
-const UNSYNCED_PRIORITY = { plain: 100, supervisor: 1_900_000_100, pods: 0 }
+const UNSYNCED_PRIORITY = { plain: 100, supervisor: UNSYNCED_BASE + 100, pods: 0 }
 
 /** Replaces a replica's disk. The replica stays empty, because the master's snapshot is slow. */
 export const beginFirstSync = async (cluster: Deployment, master: ClusterNode, fresh: ClusterNode): Promise<void> => {
