@@ -186,15 +186,9 @@ export class Pipeline {
   }
 }
 
-const repeated = new WeakSet<object>()
-
-/** As in ioredis, a second `exec()` sends the same objects again, so such a command can be in a queue several times. */
-export const isRepeated = (command: Sendable): boolean => repeated.has(command)
-
 // These are no methods, because a script of the application with the same name would hide them.
 
 const send = (pipeline: Pipeline, callback: Callback): Promise<Result[]> => {
-  if (pipeline.nodeifiedPromise) for (const command of pipeline._queue) repeated.add(command)
   // ioredis prepares the fieldsets of HIMPORT first.
   if (pipeline.options.himportFieldsets) return inherited.exec.call(pipeline, callback)
   const { redis, promise, _queue: commands } = pipeline

@@ -9,7 +9,6 @@ import type { PolicyWaitFacts } from '../delivery/options.js'
 import { endsConnection } from '../delivery/retry/refusal.js'
 import { notAcknowledging, notReached } from '../durable/errors.js'
 import type { Item, Sendable } from '../ioredis/command.js'
-import { isRepeated } from '../ioredis/pipeline.js'
 import { transformed } from '../ioredis/results.js'
 import type { ReplicationInfo } from '../server/replication.js'
 import { membershipOf, transactionOf } from '../session/transactions.js'
@@ -314,7 +313,7 @@ export class Channel {
       recorder.addUnscripted(entry)
       wire.request('', 1, ([reply]) => entry.hasReply || entry.setReply(reply))
     }
-    const passing = [...leaving, ...stall.takeReplied()].filter(({ command }) => !isRepeated(command))
+    const passing = [...leaving, ...stall.takeReplied()].filter(({ command }) => !stall.isRepeated(command))
     redis.queues.moveToFront(passing.map(({ command }) => command))
     for (const entry of passing) {
       entry.command.hasOvertaken = true

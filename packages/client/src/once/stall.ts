@@ -1,4 +1,5 @@
 import { specOf } from '../commands/spec.js'
+import type { Sendable } from '../ioredis/command.js'
 import type { Failover } from '../options/types.js'
 import { ReadBarrier, type SourceLookup } from '../session/ordering.js'
 import { transactionOf } from '../session/transactions.js'
@@ -51,6 +52,8 @@ export class Stall {
   readonly #madeAt: number
   readonly #barrier: ReadBarrier
   #examined = 0
+  /** Whether each examined command has occurred more than once. */
+  readonly #repeats = new Map<Sendable, boolean>()
   /** The independent reads, which need not wait for the first entry, and how many have been sent and taken. */
   #passing: Entry[] = []
   #sent = 0
@@ -93,6 +96,7 @@ export class Stall {
       isWaiting && since >= this.since && position === 0 && !command.isOwn && !command.isSettled
     const entries = this.#backlog.after(this.#last)
     this.#last = this.#backlog.added
+    for (const { command } of entries) this.#repeats.set(command, this.#repeats.has(command))
     for (const unit of unitsOf(entries)) {
       const waiting = unit.filter((entry) => isHeld(entry) && !this.#isIndependent(entry))
       const bytes = waiting.reduce((sum, { data }) => sum + data.length, this.bytes)
@@ -117,6 +121,11 @@ export class Stall {
       }
     }
     return { excess, leaving }
+  }
+
+  /** A second `exec()` of a pipeline queues the same objects again. They cannot be told apart, so they keep their places. */
+  isRepeated(command: Sendable): boolean {
+    return this.#repeats.get(command) === true
   }
 
   /** The next independent read that has not been sent. */

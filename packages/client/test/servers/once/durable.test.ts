@@ -1,4 +1,5 @@
-import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { Pipeline } from 'ioredis'
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest'
 import type { LocalNode } from '../../../../e2e/src/index.js'
 import { atNight } from '../../../../e2e/test/rounds.js'
 import { holdFailover, ready, valueOn } from '../delivery/staged.js'
@@ -43,8 +44,11 @@ it('counts replicas, and tells an executed write from one that it has kept back'
   expect(await all.incr('n')).toBe(4)
 })
 
-it('answers every command behind a pipeline that is executed twice while the replicas lag', async () => {
+it.each(['unpatched', 'patched'])('answers every command behind a second exec() during lag (%s)', async (exec) => {
   const { cluster } = stage
+  // With a patch, ioredis' own class sends the pipeline.
+  const patch = exec === 'patched' ? vi.spyOn(Pipeline.prototype, 'exec') : undefined
+  onTestFinished(() => patch?.mockRestore())
   const redis = await stage.client({ durable: true })
   await redis.incr('n')
   for (const replica of cluster.replicas) await cluster.pause(replica)
