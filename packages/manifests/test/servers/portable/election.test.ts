@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
-import { type LocalNode, published } from '../../../../e2e/src/index.js'
+import { fields } from '../../../../e2e/src/clusters/observe.js'
+import { type LocalNode, published, type SentinelEvent } from '../../../../e2e/src/index.js'
 import { atNight } from '../../../../e2e/test/rounds.js'
 import { logOf, runHook, SOON, start, successorOf } from './cluster.js'
 
@@ -27,3 +28,28 @@ test.for([{}, ...atNight({ tls: true, sentinelPassword: 'secret' })])(
     expect(eventsOn('+set')).toEqual([])
   },
 )
+
+test('a leader drops its failover when the next one moves the master back', async () => {
+  await using cluster = await start({ failoverTimeoutMs: 180_000 })
+  const original = cluster.master
+  const [first, second] = cluster.sentinels as [LocalNode, LocalNode]
+  const frozen = cluster.replicas[0] as LocalNode
+  const ask = (sentinel: LocalNode, command: string) => cluster.command(sentinel, 'SENTINEL', command, 'mymaster')
+  // The first leader keeps waiting for this replica. Sentinel promotes none that has been silent for 5 s.
+  await cluster.pause(frozen)
+  const silences = async () =>
+    ((await ask(first, 'REPLICAS')) as unknown[]).map((one) => fields(one)['last-ok-ping-reply'])
+  await expect.poll(async () => Math.max(...(await silences()).map(Number)), SOON).toBeGreaterThan(6000)
+  await ask(first, 'FAILOVER')
+  await expect.poll(() => logOf(cluster.sentinels), SOON).toContain('released its clients')
+  expect(fields(await ask(first, 'MASTER')).flags).toContain('failover_in_progress')
+
+  await expect.poll(() => ask(second, 'FAILOVER'), SOON).toBe('OK')
+  for (const sentinel of cluster.sentinels) {
+    await expect.poll(async () => fields(await ask(sentinel, 'MASTER'))['config-epoch'], SOON).toBe('2')
+    await expect.poll(() => ask(sentinel, 'GET-MASTER-ADDR-BY-NAME'), SOON).toEqual([original.host, `${original.port}`])
+  }
+  await expect.poll(async () => fields(await ask(first, 'MASTER'))['num-other-sentinels'], SOON).toBe('2')
+  const resets = cluster.events.all.filter(published('+reset-master')) as SentinelEvent[]
+  expect(new Set(resets.map(({ sentinel }) => sentinel))).toEqual(new Set([first.name]))
+})

@@ -73,6 +73,21 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
   })
 
   test.each([
+    ['new', 4, 'RESET differs'],
+    ['new', 5, 'differs'],
+    ['new', 6, 'differs'],
+    ['new', 0, 'differs'],
+    ['old', 4, 'differs'],
+  ])('a sentinel at epoch 5 that replaces the %s master in epoch %i: "%s"', (master, ownEpoch, expected) => {
+    const script = `MASTER_NAME=m old_master=old:1 new_master=new:1 view_master=new:1 view_id=leader view_peers=b,1,y text=$(cat)
+      ask_sentinel() { if [ $# = 1 ]; then cat >/dev/null; echo "$text"; else printf '%s ' "$3" >&4; echo 1; fi; }
+      read_view() { view_epoch=5 view_own_epoch=${ownEpoch}; }
+      send_hello a:1 5 4>&1 2>/dev/null`
+    const replies = `0 * 0 1 ip ${master} port 1 failover-state reconf_slaves other 1`
+    expect(run(script, replies.replaceAll(' ', '\n'))).toBe(expected)
+  })
+
+  test.each([
     ['agrees differs agrees', '2', 'agreed'],
     ['agrees differs', '2', 'no'],
     ['agrees', '2', 'no'],
