@@ -205,8 +205,9 @@ class HookRun {
     )
     if (replies.length === 0) return undefined
     const [vote, , master, address] = replies
-    const [{ flags, port, 'failover-state': state }, [, leader, voted]] = [fields(master), vote]
-    if (state === 'reconf_slaves' && Number(port) === newMaster.port) await this.#resetOutdatedLeader(receiver)
+    const [{ flags, port, 'failover-state': state, 'config-epoch': stored }, [, leader, voted]] = [fields(master), vote]
+    if (state === 'reconf_slaves' && Number(port) === newMaster.port && Number(stored) === epoch)
+      void this.#resetOutdatedLeader(receiver)
     if (Number(address[1]) !== newMaster.port) return 'differs'
     if (flags?.includes('failover_in_progress')) return Number(port) === newMaster.port ? 'replaces' : 'leads'
     return voted > epoch || (voted === epoch && leader !== view.id) ? 'differs' : 'agrees'
@@ -214,6 +215,7 @@ class HookRun {
 
   async #resetOutdatedLeader(leader: ClusterNode): Promise<void> {
     const { cluster, newMaster } = this.#context
+    if ((await this.#info(newMaster)).get('role') !== 'master') return
     const view = await new HookRun({ ...this.#context, oldMaster: newMaster }).#readView(leader)
     if (view && view.ownEpoch > 0 && view.ownEpoch < view.epoch)
       await this.#ask(leader, `SENTINEL RESET ${cluster.masterName}`)

@@ -170,21 +170,23 @@ send_hello() {
     printf 'SENTINEL %s %s\n' MASTER "$MASTER_NAME" GET-MASTER-ADDR-BY-NAME "$MASTER_NAME"
   } | { ask_sentinel "$1" || echo timeout; } | awk -v new="$new_master" -v epoch="$2" -v leader="$view_id" "$READ_SENTINEL"'
     END {
-      if (value["failover-state"] == "reconf_slaves" && value["ip"] ":" value["port"] == new) exit 3
+      if (value["failover-state"] == "reconf_slaves" && value["ip"] ":" value["port"] == new && value["config-epoch"] == epoch) exit 3
       voted = line[3] + 0
       if (line[NR - 1] ":" line[NR] != new) standing = "differs"
       else if (value["flags"] ~ /failover_in_progress/) standing = value["ip"] ":" value["port"] == new ? "replaces" : "leads"
       else standing = voted > epoch + 0 || (voted == epoch + 0 && line[2] != leader) ? "differs" : "agrees"
       if (NR && line[NR] != "timeout") print standing, refusal
     }' 2>/dev/null
-  [ $? != 3 ] || { reset_outdated_leader "$1" >&2; echo differs 2>/dev/null; }
+  [ $? != 3 ] || { (exec >&2 && reset_outdated_leader "$1") & echo differs 2>/dev/null; }
 }
 
 # reset_outdated_leader SENTINEL: it leads a failover away from the new master. If that is the earlier failover, the hello has changed
 # only its epoch. It would end up with a replica as its master, and no hello of that epoch could correct it.
 reset_outdated_leader() {
+  # After a reset, it can learn of the replicas only from a running master.
+  ask_node "$new_master" INFO replication | grep -q ^role:master || return
   # Only its own epochs tell which failover is earlier, because the hook of the outdated leader calls this too.
-  (old_master=$new_master read_view "$1" && [ "$view_own_epoch" -gt 0 ] && [ "$view_own_epoch" -lt "$view_epoch" ]) &&
+  old_master=$new_master read_view "$1" && [ "$view_own_epoch" -gt 0 ] && [ "$view_own_epoch" -lt "$view_epoch" ] &&
     expect_ok "end the outdated failover of $1" ask_sentinel "$1" SENTINEL RESET "$MASTER_NAME" &&
     log "reset the sentinel at $1, which still led an earlier failover away from $new_master"
 }

@@ -30,7 +30,10 @@ test.for([{}, ...atNight({ tls: true, sentinelPassword: 'secret' })])(
 )
 
 test('a leader drops its failover when the next one moves the master back', async () => {
-  await using cluster = await start({ failoverTimeoutMs: 180_000 })
+  await using cluster = await start({
+    failoverTimeoutMs: 180_000,
+    sentinelConfig: { 'sentinel parallel-syncs': 'mymaster 1' },
+  })
   const original = cluster.master
   const [first, second] = cluster.sentinels as [LocalNode, LocalNode]
   const frozen = cluster.replicas[0] as LocalNode

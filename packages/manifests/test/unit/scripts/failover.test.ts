@@ -73,18 +73,25 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
   })
 
   test.each([
-    ['new', 4, 'RESET differs'],
-    ['new', 5, 'differs'],
-    ['new', 6, 'differs'],
-    ['new', 0, 'differs'],
-    ['old', 4, 'differs'],
-  ])('a sentinel at epoch 5 that replaces the %s master in epoch %i: "%s"', (master, ownEpoch, expected) => {
-    const script = `MASTER_NAME=m old_master=old:1 new_master=new:1 view_master=new:1 view_id=leader view_peers=b,1,y text=$(cat)
-      ask_sentinel() { if [ $# = 1 ]; then cat >/dev/null; echo "$text"; else printf '%s ' "$3" >&4; echo 1; fi; }
-      read_view() { view_epoch=5 view_own_epoch=${ownEpoch}; }
-      send_hello a:1 5 4>&1 2>/dev/null`
-    const replies = `0 * 0 1 ip ${master} port 1 failover-state reconf_slaves other 1`
-    expect(run(script, replies.replaceAll(' ', '\n'))).toBe(expected)
+    ['an earlier failover', '', true],
+    ['the latest failover', 'voted=5', false],
+    ['a failover after the hello', 'config=6 voted=6', false],
+    ['a failover that a third one has overtaken', 'config=6 voted=5', false],
+    ['a failover without a vote of its own', 'leader=rival', false],
+    ['a failover that has promoted no replica', 'state=wait_promotion', false],
+    ['a failover away from another master', 'ip=old', false],
+    ['an earlier failover, while the new master is down', 'role=', false],
+  ])('after the hello of epoch 5, a sentinel that leads %s (%s) is reset: %s', (_, change, isReset) => {
+    const script = `MASTER_NAME=m old_master=old:1 new_master=new:1 view_master=new:1 view_id=other view_peers=b,1,y
+      ip=new state=reconf_slaves config=5 leader=id voted=4 role=master ${change}
+      ask_node() { echo "role:$role"; }
+      ask_sentinel() {
+        [ $# = 1 ] || { echo "$3" >&4; echo 1; return; }
+        grep "DOWN-BY-ADDR $ip 1" >/dev/null || leader=none
+        printf '%s\\n' ip $ip port 1 flags failover_in_progress failover-state $state config-epoch $config id 0 $leader $voted other 1
+      }
+      send_hello a:1 5 4>&1 2>/dev/null; wait`
+    expect(run(script).split('\n').sort()).toEqual(isReset ? ['RESET', 'differs'] : ['differs'])
   })
 
   test.each([
