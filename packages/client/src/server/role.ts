@@ -2,6 +2,7 @@ import type { Address } from '../base/address.js'
 import { excerpt } from '../base/excerpt.js'
 import { describeServer, helloField, INFO_SECTIONS, type ServerDescription } from './description.js'
 import { type Commands, isBusy } from './exchange.js'
+import { parseInfo } from './info.js'
 import { UserPermissions } from './permissions.js'
 import type { SideConnection } from './side-connection.js'
 import type { Sightings } from './sightings.js'
@@ -79,7 +80,9 @@ const describeWith = async (
   if (busy) throw busy
   // After a failed AUTH, the replies are those for the default user.
   if (answer.type === 'role') permissions.note('info', sections[0])
-  return [{ ...answer, ...describeServer(connection.address, sections) }, replies]
+  // The role can change between ROLE and INFO, and the description belongs to the later one.
+  const role = answer.type === 'role' && parseInfo(sections[INFO_SECTIONS.indexOf('replication')]).role
+  return [{ ...answer, ...(role && { role: toRole(role) }), ...describeServer(connection.address, sections) }, replies]
 }
 
 /** Asks for the role, the description and the ID of a connection that a client is going to use, and names it. */
