@@ -81,6 +81,13 @@ export class LoadedScripts {
   /** The script that is the most recent one already, in whichever list has it. */
   #lastUsed: unknown
 
+  /** The master has run this command, which may have changed its cache. */
+  executed(command: Sendable): void {
+    const { name } = specOf(command)
+    if (name === 'script') this.called(command.args)
+    else if (name === 'eval' || name === 'eval_ro') this.evaluated(String(command.args[0]))
+  }
+
   /** SCRIPT has succeeded with these arguments. */
   called([subcommand, source]: readonly unknown[]): void {
     const name = String(subcommand).toLowerCase()

@@ -333,7 +333,7 @@ export class Session implements Stage {
   #cacheScript(command: Sendable, name: string): void {
     const scripts = this.#restored?.scripts
     if (!scripts) return
-    const apply = () => (name === 'script' ? scripts.called(command.args) : scripts.evaluated(String(command.args[0])))
+    const apply = () => scripts.executed(command)
     // The server caches a script that fails while it runs, too.
     whenExecuted(command, apply, (error) => hasRun(error) || (name !== 'script' && isReplyError(error)))
   }

@@ -27,6 +27,7 @@ import {
   certainRefusalOf,
   commandsOf,
   type Entry,
+  executedBy,
   type Group,
   hasCatchingScript,
   impactOf,
@@ -156,8 +157,13 @@ export class Retries {
     if (!this.#collector && (refused || isLate) && !isProbe && connector.isForMaster && redis.status === 'ready')
       this.#collect(item)
     const entry = this.tail?.entryOf(command)
-    if (entry) this.#collector?.record(entry, reply, isProbe ? undefined : refused, isLate && !isProbe)
-    return entry !== undefined
+    if (entry === undefined) return false
+    // The next connection loads the scripts when it opens, which can be before this reply is delivered.
+    if ('value' in reply || (!refused && specOf(command).runsScript))
+      for (const one of executedBy(command, 'value' in reply && reply.value))
+        connector.watch.facts.scripts.executed(one)
+    this.#collector?.record(entry, reply, isProbe ? undefined : refused, isLate && !isProbe)
+    return true
   }
 
   #collect(head: Item): void {

@@ -22,7 +22,7 @@ const watchOf = () => ({
   isFenced: false,
   isIsolated: false,
   oldMasterAnswers: true,
-  facts: { commands: table },
+  facts: { commands: table, scripts: new LoadedScripts() },
   isOverdue: false,
   replicas: [],
   topology: { quorum: { reachable: 3, known: 3 } },
