@@ -27,7 +27,6 @@ import {
   certainRefusalOf,
   commandsOf,
   type Entry,
-  executedBy,
   type Group,
   hasCatchingScript,
   impactOf,
@@ -136,6 +135,8 @@ export class Retries {
     if (tail === undefined) return false
     for (const item of again) tail.add(item)
     tail.isCutOff = true
+    // The next connection loads the scripts when it opens, which can be before these replies are delivered.
+    for (const command of tail.executed()) this.#parts.connector.watch.facts.scripts.executed(command)
     return true
   }
 
@@ -157,13 +158,8 @@ export class Retries {
     if (!this.#collector && (refused || isLate) && !isProbe && connector.isForMaster && redis.status === 'ready')
       this.#collect(item)
     const entry = this.tail?.entryOf(command)
-    if (entry === undefined) return false
-    // The next connection loads the scripts when it opens, which can be before this reply is delivered.
-    if ('value' in reply || (!refused && specOf(command).runsScript))
-      for (const one of executedBy(command, 'value' in reply && reply.value))
-        connector.watch.facts.scripts.executed(one)
-    this.#collector?.record(entry, reply, isProbe ? undefined : refused, isLate && !isProbe)
-    return true
+    if (entry) this.#collector?.record(entry, reply, isProbe ? undefined : refused, isLate && !isProbe)
+    return entry !== undefined
   }
 
   #collect(head: Item): void {

@@ -79,6 +79,15 @@ export class Tail {
     return [...this.#entries.values()]
   }
 
+  /** The commands that have run before the first refusal. Later ones may be retried, and must not take effect early. */
+  *executed(): Iterable<Sendable> {
+    for (const { item, reply, refused } of this.#entries.values()) {
+      if (refused || reply === undefined) return
+      if ('value' in reply) yield* executedBy(item.command, reply.value)
+      else if (specOf(item.command).runsScript && !transactionOf(item.command)) yield item.command
+    }
+  }
+
   /** An offset at which the master had executed this entry and all before it; `Infinity` if no reply has shown one. */
   offsetBehind(entry: Entry): number {
     const { entries } = this
