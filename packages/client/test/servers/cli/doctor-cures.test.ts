@@ -113,6 +113,23 @@ describe.concurrent('the commands that doctor prints', () => {
     await finds(redis, [], living)
   })
 
+  it("give a sentinel that they point at the master its peers' failover settings", async () => {
+    await using stranger = await loneMaster()
+    await using redis = await startLocal({ replicas: 2, sentinels: 5, config: HEALTHY, downAfterMs: 2500 })
+    const { masterName } = redis
+    const [astray, ignorant, ...others] = redis.sentinels as readonly [LocalNode, LocalNode, ...LocalNode[]]
+    for (const sentinel of others)
+      await redis.command(sentinel, 'SENTINEL', 'SET', masterName, 'failover-timeout', 12_345, 'parallel-syncs', 7)
+    for (const sentinel of [astray, ignorant]) await redis.command(sentinel, 'SENTINEL', 'REMOVE', masterName)
+    await redis.command(astray, 'SENTINEL', 'MONITOR', masterName, stranger.master.host, stranger.master.port, 3)
+    expect(await cure(redis)).toEqual(expect.arrayContaining(['name-unknown', 'sentinels-disagree']))
+    for (const sentinel of [astray, ignorant]) {
+      const fields = (await redis.command(sentinel, 'SENTINEL', 'MASTER', masterName)) as string[]
+      const values = ['failover-timeout', 'parallel-syncs'].map((name) => fields[fields.indexOf(name) + 1])
+      expect(values).toEqual(['12345', '7'])
+    }
+  })
+
   it('replace a master that follows somebody', async () => {
     await using stranger = await loneMaster()
     await using redis = await startLocal({ replicas: 2, sentinels: 3, config: HEALTHY, downAfterMs: 2500 })

@@ -143,6 +143,7 @@ describe.concurrent('doctor', () => {
           'MASTER-PORT': master.port,
         },
         ...{ name: redis.masterName, pattern: redis.masterName, quorum: 2, majority: 2, down_after: 5000, auth: '' },
+        failover: 'failover-timeout 10000 parallel-syncs 10',
         ...{ user: 'default', peer_user: 'default', sentinel_user: 'default', rights: `'&*' '+client|list'` },
         ...{ replication_user: `''`, password: `''`, sentinel_password: `''`, events: 'KEA' },
         ...{ room: 300_000_000, enough: 2_000_000, maxmemory: 0, policy: 'noeviction' },

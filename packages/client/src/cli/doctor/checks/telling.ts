@@ -1,3 +1,4 @@
+import { sameAddress } from '../../../base/address.js'
 import { numberIn } from '../../../server/info.js'
 import { answering, type Observation, watching } from '../../cluster/observation.js'
 import { majorityOf, standingOf } from '../../cluster/standing.js'
@@ -9,7 +10,7 @@ import { isUsual, USUAL_MS } from './down-after.js'
  * authenticates only when RESET has made it reconnect.
  */
 export const watchMaster = (sentinel: string, master: string): string =>
-  `redis-cli ${sentinel} SENTINEL MONITOR {name} ${master} {quorum} && redis-cli ${sentinel} SENTINEL SET {name} down-after-milliseconds {down_after} {auth} && redis-cli ${sentinel} SENTINEL RESET {pattern}`
+  `redis-cli ${sentinel} SENTINEL MONITOR {name} ${master} {quorum} && redis-cli ${sentinel} SENTINEL SET {name} down-after-milliseconds {down_after} {failover} {auth} && redis-cli ${sentinel} SENTINEL RESET {pattern}`
 
 /** The credentials for the data nodes, which MONITOR does not keep; none if the nodes need none. */
 const authSettings = (observation: Observation): Values[string] => {
@@ -20,6 +21,16 @@ const authSettings = (observation: Observation): Values[string] => {
   return nodes.some(({ config }) => config.masterauth && !config.masteruser) ? password : []
 }
 
+/** MONITOR also resets these two settings, so they are copied from a sentinel that reports the right master, if there is one. */
+const failoverSettings = (observation: Observation): Values[string] => {
+  const { master } = standingOf(observation)
+  const model = watching(observation).find(({ says }) => sameAddress(says.master, master))
+  return ['failover-timeout', 'parallel-syncs'].flatMap((name) => {
+    const value = model && numberIn(model.says.record, name)
+    return value === undefined ? [] : [name, value]
+  })
+}
+
 /** The settings that go into it: those of the first sentinel that has them right, so that no mistake is handed on. */
 export const watchSettings = (observation: Observation): Values => {
   const { known } = standingOf(observation)
@@ -27,6 +38,7 @@ export const watchSettings = (observation: Observation): Values => {
   return {
     quorum: all('quorum').find((quorum) => quorum <= known) ?? majorityOf(known),
     down_after: all('down-after-milliseconds').find(isUsual) ?? USUAL_MS,
+    failover: failoverSettings(observation),
     auth: authSettings(observation),
   }
 }
