@@ -56,7 +56,8 @@ const SUITES = {
   differential: (part) => {
     // The test for harm has no failover, and 385 consecutive seeds contain each of its combinations.
     const harm = part.isDurable || part.hasScripts ? [] : [['differential', '--mode', 'harm', ...part.seeds(385)]]
-    return [...differential(part, 30), ...harm]
+    // A run fails if one of its ten faults never hits a command, and three programs for each fault are too few to rule that out.
+    return [...differential(part, part.isDurable ? 60 : 30), ...harm]
   },
   'field-near': field('near'),
   'field-distant': field('distant'),
