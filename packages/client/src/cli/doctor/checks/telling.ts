@@ -1,4 +1,4 @@
-import { sameAddress } from '../../../base/address.js'
+import { type Address, sameAddress } from '../../../base/address.js'
 import { numberIn } from '../../../server/info.js'
 import { answering, type Observation, watching } from '../../cluster/observation.js'
 import { majorityOf, standingOf } from '../../cluster/standing.js'
@@ -22,8 +22,7 @@ const authSettings = (observation: Observation): Values[string] => {
 }
 
 /** MONITOR also resets these two settings, so they are copied from a sentinel that reports the right master, if there is one. */
-const failoverSettings = (observation: Observation): Values[string] => {
-  const { master } = standingOf(observation)
+const failoverSettings = (observation: Observation, master: Address | undefined): Values[string] => {
   const model = watching(observation).find(({ says }) => sameAddress(says.master, master))
   return ['failover-timeout', 'parallel-syncs'].flatMap((name) => {
     const value = model && numberIn(model.says.record, name)
@@ -33,12 +32,12 @@ const failoverSettings = (observation: Observation): Values[string] => {
 
 /** The settings that go into it: those of the first sentinel that has them right, so that no mistake is handed on. */
 export const watchSettings = (observation: Observation): Values => {
-  const { known } = standingOf(observation)
+  const { known, master } = standingOf(observation)
   const all = (name: string): number[] => watching(observation).flatMap(({ says }) => numberIn(says.record, name) ?? [])
   return {
     quorum: all('quorum').find((quorum) => quorum <= known) ?? majorityOf(known),
     down_after: all('down-after-milliseconds').find(isUsual) ?? USUAL_MS,
-    failover: failoverSettings(observation),
+    failover: failoverSettings(observation, master),
     auth: authSettings(observation),
   }
 }
