@@ -25,7 +25,8 @@ export const misled: Rule = (recording) => {
     const before = latest.get(line.node)
     latest.set(line.node, line)
     const { node, at } = line
-    if (before?.role !== 'master' || line.follows === undefined) return []
+    // A restarted server takes its role from its start-up, so only samples of one process show a demotion.
+    if (before?.runId !== line.runId || before.role !== 'master' || line.follows === undefined) return []
     const follows = destinationOf(recording, line) ?? line.follows
     // One may be under way when a second one is refused.
     const during = switchovers.filter(({ from, until }) => from <= at && at <= until + LOOK_MS)

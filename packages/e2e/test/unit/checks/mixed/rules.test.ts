@@ -332,3 +332,22 @@ test('A switchover() that made the master follow a node that no sentinel had cho
   expect(first(NEW, raised(3100))).toEqual([])
   expect(first(NEW, raised(2000))).toEqual(failure)
 })
+
+test('A switchover() is blamed for the demotion of a running master, and not for a restart as a replica', () => {
+  const restarted = { runId: 'second process' }
+  const judged = (...more: readonly EvidenceLine[]) =>
+    misled(
+      schedule({
+        evidence: [
+          sample('redis-2', 1100, 'first'),
+          { kind: 'played', fault: 'switchover() by the operator', on: [], at: 3000, until: 4000 },
+          ...more,
+          sample('redis-2', 3500, 'first', { ...restarted, role: 'slave', follows: NEW }),
+        ],
+      }),
+    )
+  expect(judged()).toEqual([])
+  expect(judged(sample('redis-2', 3400, 'first', restarted))).toEqual([
+    `a switchover() made redis-2 a replica of ${NEW}, which no sentinel had selected`,
+  ])
+})
