@@ -50,7 +50,7 @@ const reportsResult = ({ epoch }: PendingPromotion, observation: Observation): b
 
 /** Until when the other sentinels may still report a promotion that its last leader has dropped. */
 const disputeEndsAt = (promotion: PendingPromotion, observation: Observation, now: number): number => {
-  if (reportsResult(promotion, observation)) return now + DISPUTED_MS
+  if (promotion.wasAnnounced || reportsResult(promotion, observation)) return now + DISPUTED_MS
   // The hook pauses a live master. One that was down can return, and accept writes that the promotion then discards.
   return promotion.wasMasterDown && observation.type !== 'failover-ended' ? promotion.since + HOOK_MS : now
 }
@@ -114,6 +114,7 @@ const reviewed = (
     orphanedAt: isOrphan ? (before.orphanedAt ?? now) : undefined,
     masterAt: role === 'master' ? now : before.masterAt,
     disputedUntil: before.disputedUntil ?? (isDisputed ? disputedUntil : undefined),
+    wasAnnounced: before.wasAnnounced || (observation.type === 'announced' && sameAddress(observation.to, candidate)),
     hasSwitchedEarly:
       before.hasSwitchedEarly || (belief?.type === 'provisional' && sameAddress(belief.claim.address, candidate)),
   }
@@ -160,9 +161,8 @@ export const withBegun = (
   const known = state.pending.find(({ candidate }) => sameAddress(candidate, found.candidate))
   const leaders = [...new Set([...(known?.leaders ?? []), ...found.leaders])]
   const others = state.pending.filter((promotion) => promotion !== known)
-  return [...others, { ...found, leaders, since: now, hasSwitchedEarly: known?.hasSwitchedEarly ?? false }].slice(
-    -MOST_PENDING,
-  )
+  const hasSwitchedEarly = known?.hasSwitchedEarly ?? false
+  return [...others, { ...found, leaders, since: now, wasAnnounced: false, hasSwitchedEarly }].slice(-MOST_PENDING)
 }
 
 /** Whether a pending promotion could discard a write to the master that is believed now. */

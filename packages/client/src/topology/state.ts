@@ -104,6 +104,8 @@ export interface PendingPromotion {
   readonly masterAt?: number | undefined
   /** Whether the sentinels had marked the old master as down. */
   readonly wasMasterDown?: boolean
+  /** Whether a sentinel has announced the candidate as the master. */
+  readonly wasAnnounced: boolean
   /** Defined once its last leader has dropped it, while the other sentinels may still report it. */
   readonly disputedUntil?: number | undefined
   /** Whether the client has already switched to the candidate before a confirmation. */

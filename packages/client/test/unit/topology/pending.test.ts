@@ -141,3 +141,30 @@ describe('a leader that is reset while it replaces a master that was down', () =
     expect([world.master, world.state.fence.type]).toEqual([node(1), 'open'])
   })
 })
+
+describe.each([
+  { promote: 'early', announcer: 's1' },
+  { promote: 'confirmed', announcer: 's1' },
+  { promote: 'confirmed', announcer: 's2' },
+] as const)(
+  "promote: '$promote', a leader that is reset after $announcer has announced its promotion",
+  ({ promote, announcer }) => {
+    const reset = () =>
+      failingOver({ promote })
+        .hear({ type: 'candidate-promoted', candidate: node(2) })
+        .hear({ type: 'announced', sentinel: announcer, to: node(2) })
+        .hear({ type: 'forgotten', sentinel: 's1' })
+
+    it('keeps writes from the old master until the other sentinels reply', () => {
+      const world = reset()
+      expect([world.master, world.state.fence.type]).toEqual([node(1), 'closed'])
+      world.answer('s2', claim(2, 2)).answer('s3', claim(2, 2))
+      expect([world.master, world.state.fence.type]).toEqual([node(2), 'open'])
+    })
+
+    it('gives the writes back to the old master if the others never adopt the promotion', () => {
+      const world = seconds(reset().answer('s1', claim(1, 1)), 2)
+      expect([world.master, world.state.fence.type]).toEqual([node(1), 'open'])
+    })
+  },
+)
