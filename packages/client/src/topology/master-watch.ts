@@ -290,6 +290,8 @@ export class MasterWatch {
   /** A node that was believed to be master has said that it is not. */
   denied(address: Address): void {
     this.#observe({ type: 'master-denied', address }, causeOf(address))
+    // A partition has probably ended, and only the sentinels can name the next master.
+    if (this.isDeaf) this.#sentinels.hurry()
     this.refresh()
   }
 

@@ -59,6 +59,21 @@ it("one replica confirms a process's first durable write long after a restart of
   expect(withClient({ downAfterMs: 5000, config: { appendonly: 'yes' } }, {}, body)).toBe(2)
 })
 
+// The partition ends at several points of the backoff, because one may happen to be just before the next attempt.
+it.each([20, 21, 22, 23])('a client without sentinels for %i s reconnects once its master is demoted', (seconds) => {
+  const body = `
+    const heal = await cluster.isolate(place, { from: [...sentinels, ...replicas], how: 'reset' })
+    await sleep(${seconds * 1000})
+    await cluster.command(sentinels[0], 'SENTINEL', 'FAILOVER', name)
+    // Sentinel closes the old master's connections when it demotes it.
+    await new Promise((resolve) => redis.once('close', resolve))
+    heal()
+    const healedAt = performance.now()
+    await redis.incr('n')
+    return performance.now() - healedAt`
+  expect(withClient({}, {}, body)).toBeLessThan(500)
+})
+
 it('a client that is closed while most sentinels name its previous master reports no certain loss', () => {
   const body = `
     const [leader, ...others] = sentinels

@@ -31,6 +31,8 @@ describe('explore --simulate', { timeout: 900_000 }, () => {
     ['a frozen leader returns after a rollback', '9035'],
     ["a WAIT of the lease's question is delayed on its way", '9071'],
     ["the old master is promoted again during a subscriber's handover", '20073 --hooks'],
+    ['the leader forgets a promotion that it has announced to a frozen client', '83273853'],
+    ['a partition ends while the client backs off from every sentinel', '83273678'],
   ])('passes when %s', async ([, args]) => {
     expect(await explore('--simulate', '--seeds', ...args.split(' '))).toContain('1 of 1 schedules passed')
   })
