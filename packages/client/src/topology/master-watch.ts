@@ -101,6 +101,8 @@ export class MasterWatch {
   readonly #votes: SentinelVotes
   /** Whether a majority of the sentinels has named the master since it last changed. */
   #wasAgreed = false
+  /** Whether a demoted master has cut the sentinels' backoff short since the last of them was lost. */
+  #hasHurried = false
   /** Answers that arrived before the first master was found. Their details apply once it is. */
   readonly #earlyAnswers = new Map<string, MasterAnswer>()
   /** The sentinels whose last answer showed TILT mode, and those whose last answer showed a coordinated failover. */
@@ -290,8 +292,10 @@ export class MasterWatch {
   /** A node that was believed to be master has said that it is not. */
   denied(address: Address): void {
     this.#observe({ type: 'master-denied', address }, causeOf(address))
-    // A partition has probably ended, and only the sentinels can name the next master.
-    if (this.isDeaf) this.#sentinels.hurry()
+    // A partition has probably ended, and only the sentinels can name the next master. Doing this at every reconnect
+    // would defeat their backoff, and interrupt a slow handshake again and again.
+    if (this.isDeaf && !this.#hasHurried) this.#sentinels.hurry()
+    this.#hasHurried = this.isDeaf
     this.refresh()
   }
 
@@ -502,6 +506,7 @@ export class MasterWatch {
     if (master && !sameAddress(master, this.master)) this.switchedAt = clock.now()
     if (!sameAddress(master, this.master)) this.#updateKnownReplicas()
     this.#suspicions.keepOnly((sentinel) => state.views.get(sentinel)?.status === 'live', clock.now())
+    this.#hasHurried &&= this.isDeaf
     if (observation.type === 'candidate-seen') this.isChoiceFresh = observation.by === undefined
     this.facts.isProvisional = state.belief?.type === 'provisional'
     const hasMoved = !sameAddress(master, this.master)
