@@ -31,6 +31,9 @@ type Pending = readonly PendingPromotion[]
 
 const isLive = (view: View | undefined): boolean => view?.status === 'live'
 
+const announces = (view: View, candidate: Address): boolean =>
+  sameAddress(view.announced?.address, candidate) || namesAsMaster(view, candidate)
+
 /** Whether a sentinel that is heard pursues the promotion, or names its candidate as the master. */
 const isBacked = ({ candidate, leaders }: PendingPromotion, { views }: TopologyState): boolean =>
   leaders.some((leader) => isLive(views.get(leader))) ||
@@ -50,7 +53,9 @@ const reportsResult = ({ epoch }: PendingPromotion, observation: Observation): b
 
 /** Until when the other sentinels may still report a promotion that its last leader has dropped. */
 const disputeEndsAt = (promotion: PendingPromotion, observation: Observation, now: number): number => {
-  if (promotion.wasAnnounced || reportsResult(promotion, observation)) return now + DISPUTED_MS
+  // While a leader was unreachable, the others have had the time to report what it had told them.
+  const mayHaveSpread = promotion.wasAnnounced && promotion.orphanedAt === undefined
+  if (mayHaveSpread || reportsResult(promotion, observation)) return now + DISPUTED_MS
   // The hook pauses a live master. One that was down can return, and accept writes that the promotion then discards.
   return promotion.wasMasterDown && observation.type !== 'failover-ended' ? promotion.since + HOOK_MS : now
 }
@@ -94,11 +99,12 @@ const reviewed = (
   const isDenied = observation.type === 'master-denied' && sameAddress(observation.address, candidate)
   if (isAgreed || isSuperseded || isDenied) return undefined
 
+  const wasAnnounced = before.wasAnnounced || [...views.values()].some((view) => announces(view, candidate))
   const gone = disownedBy(before, observation, now)
   const remaining = before.leaders.filter((leader) => leader !== gone)
   // One sentinel's word for another result does not send writes back before the others could contradict it.
-  const disputedUntil = disputeEndsAt(before, observation, now)
-  const isDisputed = remaining.length === 0 && now < disputedUntil && !sameAddress(belief?.claim.address, candidate)
+  const disputedUntil = disputeEndsAt({ ...before, wasAnnounced }, observation, now)
+  const isDisputed = remaining.length === 0 && now < disputedUntil
   const leaders = isDisputed ? before.leaders : remaining
   if (leaders.length === 0) return undefined
   const role =
@@ -114,7 +120,7 @@ const reviewed = (
     orphanedAt: isOrphan ? (before.orphanedAt ?? now) : undefined,
     masterAt: role === 'master' ? now : before.masterAt,
     disputedUntil: before.disputedUntil ?? (isDisputed ? disputedUntil : undefined),
-    wasAnnounced: before.wasAnnounced || (observation.type === 'announced' && sameAddress(observation.to, candidate)),
+    wasAnnounced,
     hasSwitchedEarly:
       before.hasSwitchedEarly || (belief?.type === 'provisional' && sameAddress(belief.claim.address, candidate)),
   }

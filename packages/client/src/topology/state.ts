@@ -104,7 +104,7 @@ export interface PendingPromotion {
   readonly masterAt?: number | undefined
   /** Whether the sentinels had marked the old master as down. */
   readonly wasMasterDown?: boolean
-  /** Whether a sentinel has announced the candidate as the master. */
+  /** Whether a sentinel has named the candidate as the master, in an event or a reply. */
   readonly wasAnnounced: boolean
   /** Defined once its last leader has dropped it, while the other sentinels may still report it. */
   readonly disputedUntil?: number | undefined

@@ -168,3 +168,26 @@ describe.each([
     })
   },
 )
+
+describe.each(['early', 'confirmed'] as const)("promote: '%s', writes wait after a reset of the leader", (promote) => {
+  const promoted = { type: 'candidate-promoted', candidate: node(2) } as const
+  const reset = { type: 'forgotten', sentinel: 's1' } as const
+
+  it.each([claim(1, 2), claim(1, 0), 'unknown-name'] as const)(
+    'that had named the new master, and replies %j',
+    (reply) => {
+      const world = failingOver({ promote }).hear(promoted).answer('s1', claim(2, 2)).hear(promoted)
+      world.hear(reset).answer('s1', reply)
+      expect([world.master, world.state.fence.type]).toEqual([node(1), 'closed'])
+      world.answer('s2', claim(2, 2)).answer('s3', claim(2, 2))
+      expect([world.master, world.state.fence.type]).toEqual([node(2), 'open'])
+    },
+  )
+
+  it("whose choice is read after another sentinel's announcement", () => {
+    const world = settled({ promote })
+      .hear({ type: 'announced', sentinel: 's2', to: node(2) })
+      .hear({ type: 'candidate-seen', candidate: node(2), master: node(1), sentinel: 's1' })
+    expect(world.hear(reset).state.fence.type).toBe('closed')
+  })
+})

@@ -59,20 +59,50 @@ it("one replica confirms a process's first durable write long after a restart of
   expect(withClient({ downAfterMs: 5000, config: { appendonly: 'yes' } }, {}, body)).toBe(2)
 })
 
-// The partition ends at several points of the backoff, because one may happen to be just before the next attempt.
-it.each([20, 21, 22, 23])('a client without sentinels for %i s reconnects once its master is demoted', (seconds) => {
+const timeToWriteAfterPartition = (seconds: number, delayMs = 0) => {
   const body = `
     const heal = await cluster.isolate(place, { from: [...sentinels, ...replicas], how: 'reset' })
     await sleep(${seconds * 1000})
     await cluster.command(sentinels[0], 'SENTINEL', 'FAILOVER', name)
     // Sentinel closes the old master's connections when it demotes it.
     await new Promise((resolve) => redis.once('close', resolve))
+    if (${delayMs}) await cluster.delay(sentinels, place, ${delayMs})
     heal()
     const healedAt = performance.now()
-    await redis.incr('n')
+    await Promise.race([redis.incr('n'), sleep(60_000)])
     return performance.now() - healedAt`
-  expect(withClient({}, {}, body)).toBeLessThan(500)
+  return withClient({}, { maxRetriesPerRequest: null }, body)
+}
+
+// The partition ends at several points of the backoff, because one may happen to be just before the next attempt.
+it.each([20, 21, 22, 23])('a client without sentinels for %i s reconnects once its master is demoted', (seconds) => {
+  expect(timeToWriteAfterPartition(seconds)).toBeLessThan(500)
 })
+
+it('a client whose master is demoted completes a slow handshake with the sentinels', () => {
+  expect(timeToWriteAfterPartition(20, 1200)).toBeLessThan(10_000)
+})
+
+it.each(['early', 'confirmed'])(
+  "with promote: '%s', a reset of the leader loses no write once it has told the others",
+  (promote) => {
+    const body = `
+    const [leader, other] = sentinels
+    await cluster.delay(sentinels.slice(1), place, 50)
+    let acknowledged = 1
+    const writing = place.run(async () => {
+      for (; acknowledged < 1000; acknowledged++) await Promise.all([redis.incr('n'), sleep(5)])
+    })
+    await cluster.command(leader, 'SENTINEL', 'FAILOVER', name)
+    const reportsOld = async () => (await cluster.command(other, 'SENTINEL', 'GET-MASTER-ADDR-BY-NAME', name))[1] == master.port
+    for (let tries = 0; tries < 2000 && (await reportsOld()); tries++) await sleep(2)
+    await cluster.command(leader, 'SENTINEL', 'RESET', name)
+    await writing
+    await sleep(30_000)
+    return redis.get('n')`
+    expect(withClient({}, { failover: { promote } }, body)).toBe('1000')
+  },
+)
 
 it('a client that is closed while most sentinels name its previous master reports no certain loss', () => {
   const body = `
