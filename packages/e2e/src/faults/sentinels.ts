@@ -1,4 +1,4 @@
-import { sleepOrAbort } from '../base/wait.js'
+import { sleepOrAbort, until } from '../base/wait.js'
 import type { EventMatch } from '../clusters/events.js'
 import { majorityOf } from '../clusters/master.js'
 import type { ClientFaultContext, FaultContext, FaultEffect } from './context.js'
@@ -59,6 +59,9 @@ export const forgetMaster = async (
   // Done all the same where the answer comes too late.
   await cluster.command(node, 'SENTINEL', 'REMOVE', cluster.masterName).catch(() => {})
   await sleepOrAbort(forMs, over)
+  // Another fault may have stopped the sentinel meanwhile. It would return without a master, and never heal.
+  if (node.state === 'stopped')
+    await until(() => cluster.command(node, 'PING'), { timeoutMs: 30_000, what: `${sentinel} to restart` })
   const { sentinels, downAfterMs, failoverTimeoutMs } = context.settings
   await cluster.command(node, 'SENTINEL', 'MONITOR', cluster.masterName, host, port, majorityOf(sentinels))
   const settings = ['down-after-milliseconds', downAfterMs, 'failover-timeout', failoverTimeoutMs] as const

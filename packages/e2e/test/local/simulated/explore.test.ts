@@ -54,6 +54,18 @@ describe('explore --simulate', { timeout: 900_000 }, () => {
     expect(await explore('--simulate', '--plan', file)).toContain('1 of 1 schedules passed')
   })
 
+  it('gives a sentinel its master back if it was stopped between REMOVE and MONITOR', async () => {
+    const file = savePlan({
+      ...drawSimulatedPlan(7115, false),
+      steps: [
+        { atMs: 200, fault: { kind: 'forget-master', sentinel: 'sentinel-2', forMs: 500 } },
+        { atMs: 400, fault: { kind: 'kill', target: 'sentinel-2', signal: 'SIGKILL', backAfterMs: 1500 } },
+      ],
+      lastsMs: 3000,
+    })
+    expect(await explore('--simulate', '--plan', file)).toContain('1 of 1 schedules passed')
+  })
+
   it('passes when only a faulty sentinel names the new master', async () => {
     const file = savePlan({
       ...drawSimulatedPlan(7115, false),
