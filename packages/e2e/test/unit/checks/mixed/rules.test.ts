@@ -262,6 +262,18 @@ test('A node that every sentinel was made to forget while it followed nobody is 
   expect(judged([...forgets, ...finds, found]).failures).toHaveLength(1)
 })
 
+/** Judges evidence that follows a sample of redis-2 as a master, and a switchover from 3 s to 4 s. */
+const misledDuringSwitchover = (...evidence: readonly EvidenceLine[]) =>
+  misled(
+    schedule({
+      evidence: [
+        sample('redis-2', 1100, 'first'),
+        { kind: 'played', fault: 'switchover() by the operator', on: [], at: 3000, until: 4000 },
+        ...evidence,
+      ],
+    }),
+  )
+
 test('A switchover() that made the master follow a node that no sentinel had chosen', () => {
   const told = (at: number, channel: string, payload: string): EvidenceLine => ({
     kind: 'sentinel',
@@ -294,30 +306,15 @@ test('A switchover() that made the master follow a node that no sentinel had cho
   expect(withHook(selected(2800, OLD), told(2900, '+switch-master', `mymaster ${from} ${to}`))).toHaveLength(1)
 
   const first = (follows: string, ...more: readonly EvidenceLine[]) =>
-    misled(
-      schedule({
-        evidence: [
-          sample('redis-2', 1100, 'first'),
-          { kind: 'played', fault: 'switchover() by the operator', on: [], at: 3000, until: 4000 },
-          ...more,
-          sample('redis-2', 3500, 'first', { role: 'slave', follows }),
-        ],
-      }),
-    )
+    misledDuringSwitchover(...more, sample('redis-2', 3500, 'first', { role: 'slave', follows }))
   expect(first(OLD)).toEqual([])
   const failure = [`a switchover() made redis-2 a replica of ${NEW}, which no sentinel had selected`]
   expect(first(NEW)).toEqual(failure)
   const viaPortZero = (...destinations: readonly string[]) =>
-    misled(
-      schedule({
-        evidence: [
-          sample('redis-2', 1100, 'first'),
-          { kind: 'played', fault: 'switchover() by the operator', on: [], at: 3000, until: 4000 },
-          ...['127.0.0.1:0', ...destinations].map((follows, i) =>
-            sample('redis-2', 3500 + i, 'first', { role: 'slave', follows }),
-          ),
-        ],
-      }),
+    misledDuringSwitchover(
+      ...['127.0.0.1:0', ...destinations].map((follows, i) =>
+        sample('redis-2', 3500 + i, 'first', { role: 'slave', follows }),
+      ),
     )
   expect(viaPortZero(OLD)).toEqual([])
   expect(viaPortZero(NEW)).toEqual(failure)
@@ -336,16 +333,7 @@ test('A switchover() that made the master follow a node that no sentinel had cho
 test('A switchover() is blamed for the demotion of a running master, and not for a restart as a replica', () => {
   const restarted = { runId: 'second process' }
   const judged = (...more: readonly EvidenceLine[]) =>
-    misled(
-      schedule({
-        evidence: [
-          sample('redis-2', 1100, 'first'),
-          { kind: 'played', fault: 'switchover() by the operator', on: [], at: 3000, until: 4000 },
-          ...more,
-          sample('redis-2', 3500, 'first', { ...restarted, role: 'slave', follows: NEW }),
-        ],
-      }),
-    )
+    misledDuringSwitchover(...more, sample('redis-2', 3500, 'first', { ...restarted, role: 'slave', follows: NEW }))
   expect(judged()).toEqual([])
   expect(judged(sample('redis-2', 3400, 'first', restarted))).toEqual([
     `a switchover() made redis-2 a replica of ${NEW}, which no sentinel had selected`,
