@@ -1,12 +1,12 @@
 import { type Address, sameAddress } from '../base/address.js'
 import { choiceOf } from './phase.js'
 import type { Consequence, Observation, PendingPromotion, TopologyState, View } from './state.js'
-import { agreedIn, namesAsMaster } from './views.js'
+import { agreedIn, epochOf, namesAsMaster } from './views.js'
 
 // A promotion that the sentinels have not settled may still take effect, and would then discard whatever the old master
 // has accepted since. This file decides for how long that is so. The fence stays closed meanwhile.
 
-/** How long a promotion is waited for once its leader and its candidate are both unreachable. */
+/** How long a promotion is waited for once no sentinel backs it and its candidate is unreachable. */
 export const ABANDONED_MS = 10_000
 
 /** The same where the candidate still answers as a master. The other sentinels demote it within about 30 s, or never. */
@@ -29,15 +29,20 @@ const MOST_PENDING = 8
 
 type Pending = readonly PendingPromotion[]
 
-const isLive = (view: View | undefined): boolean => view?.status === 'live'
-
 const announces = (view: View, candidate: Address): boolean =>
   sameAddress(view.announced?.address, candidate) || namesAsMaster(view, candidate)
 
-/** Whether a sentinel that is heard pursues the promotion, or names its candidate as the master. */
-const isBacked = ({ candidate, leaders }: PendingPromotion, { views }: TopologyState): boolean =>
-  leaders.some((leader) => isLive(views.get(leader))) ||
-  [...views.values()].some((view) => namesAsMaster(view, candidate))
+/**
+ * Whether a sentinel that is heard can still make the candidate the master. One that names it without a higher epoch than
+ * the majority's cannot, because sentinels adopt only a higher epoch. It stays wrong until somebody corrects it.
+ */
+const isBacked = ({ candidate, leaders }: PendingPromotion, { views }: TopologyState): boolean => {
+  const agreed = agreedIn(views)?.claim
+  const epochToBeat = agreed && !sameAddress(agreed.address, candidate) ? agreed.epoch : -1
+  return [...views].some(([sentinel, view]) =>
+    namesAsMaster(view, candidate) ? epochOf(view) > epochToBeat : view.status === 'live' && leaders.includes(sentinel),
+  )
+}
 
 /** When a promotion is given up although no evidence has come. */
 export const expiresAt = ({ since, orphanedAt, masterAt = since, disputedUntil }: PendingPromotion): number => {

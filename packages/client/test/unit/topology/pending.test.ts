@@ -191,3 +191,28 @@ describe.each(['early', 'confirmed'] as const)("promote: '%s', writes wait after
     expect(world.hear(reset).state.fence.type).toBe('closed')
   })
 })
+
+describe.each([0, 1])('a leader that is monitored anew, and names its candidate in epoch %i', (epoch) => {
+  const outvoted = (count: number, each: (world: World) => void) =>
+    seconds(failingOver().proven('s1', claim(2, 2)).answer('s1', claim(2, epoch)), count, each)
+
+  it('keeps writes waiting only while the candidate is a master', () => {
+    const world = outvoted(20, says('master'))
+    expect(world.state.fence.type).toBe('closed')
+    expect([says('slave')(world).master, world.state.fence.type]).toEqual([node(1), 'open'])
+  })
+
+  it.each([
+    ['is gone', ABANDONED_MS, () => {}],
+    ['is never demoted', ORPHANED_MS, says('master')],
+  ])('is ignored after the stated time if the candidate %s', (_what, ms, each) => {
+    expect(outvoted(ms / 1000 - 1, each).state.fence.type).toBe('closed')
+    const world = outvoted(ms / 1000, each)
+    expect([world.master, world.state.fence.type]).toEqual([node(1), 'open'])
+  })
+
+  it('is followed if the other sentinels join it', () => {
+    const world = outvoted(5, says('master')).answer('s2', claim(2, 3)).answer('s3', claim(2, 3))
+    expect([world.master, world.state.fence.type]).toEqual([node(2), 'open'])
+  })
+})
