@@ -1,7 +1,7 @@
 import { type Address, sameAddress } from '../base/address.js'
 import { choiceOf } from './phase.js'
 import type { Consequence, Observation, PendingPromotion, TopologyState, View } from './state.js'
-import { agreedIn, epochOf, namesAsMaster } from './views.js'
+import { agreedIn, namesAsMaster } from './views.js'
 
 // A promotion that the sentinels have not settled may still take effect, and would then discard whatever the old master
 // has accepted since. This file decides for how long that is so. The fence stays closed meanwhile.
@@ -32,17 +32,21 @@ type Pending = readonly PendingPromotion[]
 const announces = (view: View, candidate: Address): boolean =>
   sameAddress(view.announced?.address, candidate) || namesAsMaster(view, candidate)
 
-/**
- * Whether a sentinel that is heard can still make the candidate the master. One that names it without a higher epoch than
- * the majority's cannot, because sentinels adopt only a higher epoch. It stays wrong until somebody corrects it.
- */
-const isBacked = ({ candidate, leaders }: PendingPromotion, { views }: TopologyState): boolean => {
-  const agreed = agreedIn(views)?.claim
-  const epochToBeat = agreed && !sameAddress(agreed.address, candidate) ? agreed.epoch : -1
-  return [...views].some(([sentinel, view]) =>
-    namesAsMaster(view, candidate) ? epochOf(view) > epochToBeat : view.status === 'live' && leaders.includes(sentinel),
+/** A failover raises the epoch, so a sentinel that names the candidate without that was told to monitor it. */
+const isReconfigured = ({ statement }: View, { candidate, epoch, since }: PendingPromotion): boolean =>
+  statement.type === 'master' &&
+  statement.heardAt >= since &&
+  sameAddress(statement.claim.address, candidate) &&
+  statement.claim.epoch <= epoch
+
+/** Whether a sentinel that is heard pursues the promotion, or names its candidate in an epoch that others would adopt. */
+const isBacked = (promotion: PendingPromotion, { views }: TopologyState): boolean =>
+  [...views].some(
+    ([sentinel, view]) =>
+      view.status === 'live' &&
+      (promotion.leaders.includes(sentinel) || namesAsMaster(view, promotion.candidate)) &&
+      !isReconfigured(view, promotion),
   )
-}
 
 /** When a promotion is given up although no evidence has come. */
 export const expiresAt = ({ since, orphanedAt, masterAt = since, disputedUntil }: PendingPromotion): number => {
@@ -58,8 +62,8 @@ const reportsResult = ({ epoch }: PendingPromotion, observation: Observation): b
 
 /** Until when the other sentinels may still report a promotion that its last leader has dropped. */
 const disputeEndsAt = (promotion: PendingPromotion, observation: Observation, now: number): number => {
-  // While a leader was unreachable, the others have had the time to report what it had told them.
-  const mayHaveSpread = promotion.wasAnnounced && promotion.orphanedAt === undefined
+  // If nobody has backed it for a while, the others have had the time to report what the leader had told them.
+  const mayHaveSpread = promotion.wasAnnounced && now < (promotion.orphanedAt ?? now) + DISPUTED_MS
   if (mayHaveSpread || reportsResult(promotion, observation)) return now + DISPUTED_MS
   // The hook pauses a live master. One that was down can return, and accept writes that the promotion then discards.
   return promotion.wasMasterDown && observation.type !== 'failover-ended' ? promotion.since + HOOK_MS : now

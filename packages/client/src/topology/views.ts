@@ -36,8 +36,7 @@ const changed = (views: Views, sentinel: string, change: (view: View) => View): 
   return view === undefined ? views : new Map(views).set(sentinel, change(view))
 }
 
-/** The epoch in which a sentinel names its master, or -1 if it names none. */
-export const epochOf = ({ statement }: View): number => (statement.type === 'master' ? statement.claim.epoch : -1)
+const epochOf = ({ statement }: View): number => (statement.type === 'master' ? statement.claim.epoch : -1)
 
 const answered = (view: View, answer: Claim | 'unknown-name', now: number): View => {
   if (answer === 'unknown-name') return { status: 'live', statement: { type: 'unknown-name' } }

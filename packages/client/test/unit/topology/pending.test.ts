@@ -192,7 +192,8 @@ describe.each(['early', 'confirmed'] as const)("promote: '%s', writes wait after
   })
 })
 
-describe.each([0, 1])('a leader that is monitored anew, and names its candidate in epoch %i', (epoch) => {
+// The master has epoch 1 here, so epoch 1 stands for a cluster that has never failed over.
+describe.each([0, 1])('a leader that is told to monitor its candidate, and names it in epoch %i', (epoch) => {
   const outvoted = (count: number, each: (world: World) => void) =>
     seconds(failingOver().proven('s1', claim(2, 2)).answer('s1', claim(2, epoch)), count, each)
 
@@ -214,5 +215,33 @@ describe.each([0, 1])('a leader that is monitored anew, and names its candidate 
   it('is followed if the other sentinels join it', () => {
     const world = outvoted(5, says('master')).answer('s2', claim(2, 3)).answer('s3', claim(2, 3))
     expect([world.master, world.state.fence.type]).toEqual([node(2), 'open'])
+  })
+})
+
+describe('a leader that names its candidate without a new epoch', () => {
+  const reconfigured = () => failingOver().proven('s1', claim(2, 2)).wait(20).answer('s1', claim(2, 0))
+
+  it('does not hold writes for a demoted candidate while another sentinel is down', () => {
+    const world = failingOver().hear({ type: 'lost', sentinel: 's3' }).wait(1000).answer('s1', claim(2, 0))
+    expect(world.pass(4000).state.fence.type).toBe('closed')
+    expect([says('slave')(world).master, world.state.fence.type]).toEqual([node(1), 'open'])
+  })
+
+  it('does not prolong the wait when another sentinel reconnects', () => {
+    const world = seconds(reconfigured(), 45, says('master'))
+    world.hear({ type: 'lost', sentinel: 's3' }).answer('s3', claim(1, 1))
+    expect(seconds(world, ORPHANED_MS / 1000 - 45, says('master')).state.fence.type).toBe('open')
+  })
+
+  it('may just have told the other sentinels of the promotion', () => {
+    const world = reconfigured().wait(20).hear({ type: 'forgotten', sentinel: 's1' })
+    expect([world.master, world.state.fence.type]).toEqual([node(1), 'closed'])
+  })
+
+  it('is still waited for if that reply is older than its failover', () => {
+    const world = settled().answer('s2', claim(2, 2)).answer('s3', claim(2, 2)).wait(100)
+    world.hear({ type: 'candidate-seen', candidate: node(1), master: node(2), sentinel: 's1' }).wait(2000)
+    world.answer('s2', claim(2, 2)).hear({ type: 'candidate-role', candidate: node(1), role: 'slave' })
+    expect([world.master, world.state.fence.type]).toEqual([node(2), 'closed'])
   })
 })
