@@ -21,7 +21,7 @@ import type { MarkerEvidence, MarkerProgress, Placement } from '../writes/marker
 import { MAX_COMMANDS } from './batching.js'
 import { Channel } from './channel.js'
 import { doubtOf } from './doubt.js'
-import { type Doubt, Entry, isExec, isUnansweredMessage, kindOf, sendsMessage } from './entry.js'
+import { type Doubt, Entry, isExec, isUnansweredMessage, kindOf, scriptLoadersOf, sendsMessage } from './entry.js'
 import { markerForbidden, undecidedInTime } from './errors.js'
 import { Marker, obstacleOf } from './marker.js'
 import { OldConnections } from './old-connections.js'
@@ -220,6 +220,8 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
         const positions = [overwritten?.get(entry), earlier?.overwrittenAt].filter((each) => each !== undefined)
         command.doubt = doubt && positions.length > 0 ? { ...doubt, overwrittenAt: Math.min(...positions) } : doubt
       }
+      // The next connection loads the scripts when it opens, and a command that is recovered from the marker does not run there.
+      if (isSent) for (const loader of scriptLoadersOf(entry)) connector.watch.facts.scripts.executed(loader)
       if (isSent && !hasReply) {
         const mayRunLate = isRewound || route === 'multi' || route === 'alone'
         this.#marker.isContested ||= mayRunLate

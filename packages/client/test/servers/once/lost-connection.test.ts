@@ -344,6 +344,51 @@ describe('after a lost connection', () => {
     expect(await stage.loseReplies(() => result(redis.evalsha('0'.repeat(40), 0)))).toBe(UNKNOWN)
   })
 
+  describe.each([
+    ['EVAL', (redis, lua) => result(redis.eval(lua, 1, 'other'))],
+    ['EVAL in a transaction', (redis, lua) => piped(redis.multi().eval(lua, 1, 'other'))],
+    ['SCRIPT LOAD in a transaction', (redis, lua) => piped(redis.multi().script('LOAD', lua).incr('other'))],
+    ['SCRIPT LOAD before a write', (redis, lua) => results([redis.script('LOAD', lua), redis.incr('other')])],
+  ] as Array<[string, (redis: Redis, lua: string) => Promise<unknown>]>)(
+    'the next master has the script of %s',
+    (name, load) => {
+      // A new master has an empty script cache.
+      const flush = () => stage.ask('SCRIPT', 'FLUSH')
+      const callByHash = (redis: Redis, lua: string) => {
+        const sha = createHash('sha1').update(lua).digest('hex')
+        return piped(
+          redis
+            .multi()
+            .evalsha(sha, 1, 'n')
+            .rpush('list', ...MANY_VALUES),
+        )
+      }
+
+      it('whose reply was lost', async () => {
+        const redis = await stage.client()
+        const lua = `${INCREMENT} -- lost ${name}`
+        await stage.loseReplies(() => load(redis, lua), { meanwhile: flush })
+        expect(await callByHash(redis, lua)).toEqual([1, MANY_VALUES.length])
+      })
+
+      it('whose reply was waiting for a replica', async () => {
+        const redis = await stage.client({ durable: true })
+        const lua = `${INCREMENT} -- waiting ${name}`
+        const [replica] = stage.cluster.replicas
+        await redis.set('first', 1)
+        await stage.cluster.pause(replica)
+        const loaded = Promise.all([redis.incr('first'), load(redis, lua)])
+        await stage.until('the write to run', () => stage.ask('GET', 'other'))
+        await stage.blocked()
+        await flush()
+        stage.relay.cut()
+        await stage.cluster.resume(replica)
+        await loaded
+        expect(await callByHash(redis, lua)).toEqual([1, MANY_VALUES.length])
+      })
+    },
+  )
+
   it('a reply that is too large to store is lost alone', async () => {
     const redis = await stage.client()
     await redis.set('large', 'x'.repeat(2 ** 20))
