@@ -32,6 +32,8 @@ export class Shutdown {
   #generation = 0
   #isAnsweringQuit = false
   #hasEnded = false
+  /** `close()` lets the main connection reconnect for its outstanding commands, which must not reopen the session. */
+  #isClosingMain = false
 
   constructor(clock: Clock) {
     this.#clock = clock
@@ -67,6 +69,7 @@ export class Shutdown {
 
   close(drainMs: number): Promise<void> {
     if (this.#state !== 'closed') this.#state = 'closing'
+    this.#isClosingMain = !this.#hasEnded
     return this.#drain(drainMs)
   }
 
@@ -82,7 +85,8 @@ export class Shutdown {
   /** The status of the main connection has changed. */
   statusChanged(status: string): void {
     this.#hasEnded = status === 'end'
-    if (status === 'connecting' && this.#state === 'closed') this.reopen()
+    if (this.#hasEnded) this.#isClosingMain = false
+    if (status === 'connecting' && this.#state === 'closed' && !this.#isClosingMain) this.reopen()
     if (this.#hasEnded && this.#state === 'open') void this.#end()
   }
 
