@@ -369,7 +369,9 @@ export class Channel {
     const { clock, doubtMs, obstacles } = this.#parts
     // A read does not wait for a marker that cannot be reset, unless a later write may have changed its data.
     const isAtRisk = entry.isStored || entry.earlier?.overwrittenAt !== undefined
-    const isDue = !isAtRisk || clock.now() - entry.since >= doubtMs
+    // A durable read would wait for the replicas anyway, and its first reply has none of the entries that were added later.
+    const mayKeepReply = entry.earlier?.reply !== undefined && this.#sender.isDurableRead(entry.command)
+    const isDue = !(isAtRisk || mayKeepReply) || clock.now() - entry.since >= doubtMs
     if (entry.kind === 'read' && !obstacles.mayWrite && isDue) this.#sender.resolveWithoutMarker(entry)
     else if (this.#sender.chain.ensureLinked()) this.#sender.resolve(entry)
     return entry.state !== 'in-doubt'

@@ -335,6 +335,23 @@ describe('after a lost connection', () => {
     expect(await answers).toEqual([null, 1])
   })
 
+  it('a durable read of a stream does not see a later entry while the master refuses the marker', async () => {
+    const redis = await stage.client({ durable: true })
+    const [replica] = stage.cluster.replicas
+    await redis.xadd('stream', '1-1', 'field', 'value')
+    await stage.cluster.pause(replica)
+    const answers = results([redis.xrange('stream', '-', '+'), redis.xadd('stream', '2-1', 'field', 'value')])
+    await stage.until('the second entry', async () => (await stage.ask('XLEN', 'stream')) === 2)
+    await stage.blocked()
+    await stage.ask('CONFIG', 'SET', 'min-replicas-to-write', 5)
+    const before = await stage.calls('zscore')
+    stage.relay.cut()
+    await stage.cluster.resume(replica)
+    await stage.until('some attempts', async () => (await stage.calls('zscore')) > before + 3)
+    await stage.ask('CONFIG', 'SET', 'min-replicas-to-write', 0)
+    expect(await answers).toEqual([[['1-1', ['field', 'value']]], '2-1'])
+  })
+
   it('a script that the server lacks is not called executed', async () => {
     const redis = await stage.client({ scripts: { bump: { lua: INCREMENT, numberOfKeys: 1 } } })
     const bump = () => result(Reflect.get(redis, 'bump').call(redis, 'n'))

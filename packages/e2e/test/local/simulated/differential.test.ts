@@ -35,6 +35,8 @@ it.for([
   ['a read returns from a replica to a durable connection', 'durable', '1374101517', ['--hooks']],
   ['the program selects a database while ioredis connects', 'faults', '1374101613', ['--hooks']],
   ['a transaction that loads a script waits for a replica in a failover', 'durable', '1542945891', ['--hooks']],
+  ['a stream read waits for a replica, and the next master has none yet', 'combined', '1542916084', []],
+  ['close() waits for a partly cached MGET in a switchover', 'combined', '1542916118', []],
   ['the reply to EVAL is withheld while the next connection opens', 'default', '1593698281', []],
   ['SCRIPT LOAD succeeds behind a refused EVALSHA of its script', 'default', '1593698314', []],
   ['the master is demoted between ROLE and INFO of a handshake', 'default', '1593698342', []],
