@@ -5,9 +5,10 @@ import { refusalOf } from '../delivery/retry/refusal.js'
 import type { Sendable } from '../ioredis/command.js'
 import { definedScriptOf } from '../ioredis/scripts.js'
 import { hasInherited } from '../replication/lineage.js'
+import { isEval, sourceLoadedBy } from '../server/loaded-scripts.js'
 import type { ReplicationInfo } from '../server/replication.js'
 import { membersOf, transactionOf } from '../session/transactions.js'
-import type { Doubt, Entry } from './entry.js'
+import { type Doubt, type Entry, isExec } from './entry.js'
 import type { Progress } from './marker.js'
 
 export type Verdict =
@@ -130,7 +131,7 @@ const storedReply = (command: Sendable, position: number, progress: Progress): V
 }
 
 /** Whether the application itself has called EVALSHA, whose reply can be NOSCRIPT. A defined script is then sent in full. */
-export const isByHash = (command: Sendable): boolean => specOf(command).name === 'evalsha' && !definedScriptOf(command)
+const isByHash = (command: Sendable): boolean => specOf(command).name === 'evalsha' && !definedScriptOf(command)
 
 /** Redis rejects an expiry that overflows, so longer numbers are not derived. */
 const isExpiry = (value: unknown): boolean => /^[1-9]\d{0,14}$/.test(String(value))
@@ -155,3 +156,21 @@ export const alwaysSucceeds = ({ name, args }: Sendable): boolean => {
 
 const derivedReply = (command: Sendable): Verdict | undefined =>
   alwaysSucceeds(command) ? { type: 'reply', value: Buffer.from('OK') } : undefined
+
+/** Whether the result of a command can depend on what the server's script cache holds. */
+export const asksScriptCache = (command: Sendable): boolean =>
+  specOf(command).name === 'script' ? !loadsScript(command) : isByHash(command)
+
+const loadsScript = (command: Sendable): boolean => sourceLoadedBy(command) !== undefined
+
+/** The commands of a sent entry whose scripts the next master needs, even if the entry is not sent again. */
+export const scriptLoadersOf = ({ command, hasReply, reply }: Entry): Sendable[] => {
+  const transaction = transactionOf(command)
+  // The server caches the script of an EVAL that fails while it runs, too.
+  if (!transaction) return isEval(command) || (loadsScript(command) && !(reply instanceof Error)) ? [command] : []
+  if (!isExec(command) || !(hasReply ? Array.isArray(reply) : transaction.watch === undefined)) return []
+  // If the transaction is sent again, none of its commands may find a script that only a later one loads.
+  const members = membersOf(command)
+  const asking = members.findIndex(asksScriptCache)
+  return (asking < 0 ? members : members.slice(0, asking)).filter(loadsScript)
+}

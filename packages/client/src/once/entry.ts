@@ -5,8 +5,8 @@ import { hasValidKeys, isScriptQuery } from '../commands/scripts.js'
 import { type Call, specOf } from '../commands/spec.js'
 import { releaseValues, type Sendable } from '../ioredis/command.js'
 import type { Data } from '../ioredis/stage.js'
-import { isEval, sourceLoadedBy, sourceOf } from '../server/loaded-scripts.js'
-import { membersOf, transactionOf } from '../session/transactions.js'
+import { sourceOf } from '../server/loaded-scripts.js'
+import { membersOf } from '../session/transactions.js'
 import type { MasterFacts } from '../topology/master-facts.js'
 import type { Storage } from './lua.js'
 import type { PopEvidence } from './pop-evidence.js'
@@ -238,17 +238,6 @@ export const isUnansweredMessage = (entry: Entry): boolean =>
   entry.state === 'sent' &&
   sendsMessage(entry) &&
   membersOf(entry.command).every((each) => specOf(each).changedKeys === 0)
-
-/** The commands of a sent entry that have put a script into the server's cache, or will have once it has been resolved. */
-export const scriptLoadersOf = ({ command, hasReply, reply }: Entry): Sendable[] => {
-  const transaction = transactionOf(command)
-  // The server caches the script of an EVAL that fails while it runs, too.
-  if (!transaction) return isEval(command) || (loadsScript(command) && !(reply instanceof Error)) ? [command] : []
-  const runs = isExec(command) && (hasReply ? Array.isArray(reply) : transaction.watch === undefined)
-  return runs ? membersOf(command).filter(loadsScript) : []
-}
-
-const loadsScript = (command: Sendable): boolean => sourceLoadedBy(command) !== undefined
 
 /** The kind that a command has outside a transaction. */
 export const kindOf = (command: Sendable, { commands: table, scripts }: MasterFacts): Exclude<Kind, 'member'> => {

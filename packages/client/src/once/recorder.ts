@@ -17,7 +17,7 @@ import { membershipOf } from '../session/transactions.js'
 import type { MasterFacts } from '../topology/master-facts.js'
 import type { Backlog } from './backlog.js'
 import { joinHalves, withHalves } from './bitfield.js'
-import { alwaysSucceeds, isByHash } from './doubt.js'
+import { alwaysSucceeds, asksScriptCache } from './doubt.js'
 import type { Entry } from './entry.js'
 import { popsOneList } from './holding-list.js'
 import {
@@ -276,8 +276,7 @@ export class Recorder {
   addUnscripted(entry: Entry): void {
     const { command, call, data, kind } = entry
     const script = definedScriptOf(command) && this.scriptOf(command)
-    const asksCache = specOf(call).name === 'script' ? sourceLoadedBy(command) === undefined : isByHash(command)
-    if (asksCache && !this.scriptOf(command)) this.#lastByHash = entry.sequence
+    if (asksScriptCache(command) && !this.scriptOf(command)) this.#lastByHash = entry.sequence
     if (!script || (kind === 'read' && this.#loaded.has(script))) this.#wire.add(data)
     else {
       if (kind === 'read' && hasValidKeys(command)) this.#loaded.add(script)
