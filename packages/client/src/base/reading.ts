@@ -84,9 +84,9 @@ export class Reading {
     return this.#round !== undefined
   }
 
-  /** By how much the last complete read misses being recent. */
-  get behindMs(): number {
-    return this.isRecent ? 0 : this.#now() - this.#readUntil - RECENT_MS
+  /** How long the news that is being read now may have been waiting. */
+  get unreadMs(): number {
+    return this.#now() - this.#readUntil
   }
 
   /** Calls `done` as soon as {@link isRecent} is true: at once, or after a few turns of the loop. */

@@ -34,10 +34,10 @@ const DEMOTION_POLL_MS = 5
 const REASONS = ['replaced', 'refused', 'unwanted'] as const
 type Reason = (typeof REASONS)[number]
 
-/**
- * Sentinel promotes a replica 53 ms after it has announced its choice, at the earliest. A reply that arrives within this time
- * after the announcement was sent before the promotion.
- */
+/** Sentinel promotes a replica this long after it has announced its choice, at the earliest. */
+const PROMOTION_MS = 53
+
+/** A reply that arrives within this time after the announcement was sent before the promotion. */
 const PROMPT_MS = 40
 
 /** With more commands than this in flight, the replica may lag too far behind for that reasoning. */
@@ -115,7 +115,7 @@ export class Changeover implements Owner {
     }
     const hasBegun = this.#isFailingOver && !wasFailingOver
     const isAhead = connector.watch.isChoiceFresh && redis.queues.inFlight.length <= MOST_PROMPT_COMMANDS
-    if (hasBegun) this.#promptUntil = clock.now() + (isAhead ? PROMPT_MS - reading.behindMs : 0)
+    if (hasBegun) this.#promptUntil = clock.now() + (isAhead ? Math.min(PROMPT_MS, PROMOTION_MS - reading.unreadMs) : 0)
     if (hasBegun || (this.#isReplaced && !wasReplaced)) failingOver()
     if (connector.isForMaster) gate.update(input)
     else void this.#renewAfterSwitch()

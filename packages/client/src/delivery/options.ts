@@ -71,7 +71,7 @@ export interface DeliveryOptions {
   readonly failover: Failover
   readonly resend: Resend
   readonly clock: Clock
-  readonly reading: Pick<Reading, 'isRecent' | 'whenRecent' | 'behindMs'>
+  readonly reading: Pick<Reading, 'isRecent' | 'whenRecent' | 'unreadMs'>
   /** Whether the master had no replica in the latest sample of its offsets. */
   readonly isMasterAlone?: () => boolean
   /** For how long a command has been the first in flight. */

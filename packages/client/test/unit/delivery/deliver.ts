@@ -86,7 +86,7 @@ interface Settings {
   readonly clock?: Clock
   readonly failover?: Partial<Failover>
   readonly resend?: Resend
-  readonly behindMs?: number
+  readonly unreadMs?: number
   readonly reading?: { isRecent: boolean; whenRecent(done: () => void): void }
   /** Another client of the same process. */
   readonly beside?: { readonly connector: FakeConnector }
@@ -99,7 +99,7 @@ export const deliver = ({
   clock = new ManualClock(),
   failover = {},
   resend = 'safe',
-  behindMs = 0,
+  unreadMs = 0,
   reading = { isRecent: true, whenRecent: (done) => done() },
   beside,
 }: Settings = {}) => {
@@ -117,7 +117,7 @@ export const deliver = ({
     failover: FAILOVER.resolve(failover),
     resend,
     clock,
-    reading: Object.assign(reading, { behindMs }),
+    reading: Object.assign(reading, { unreadMs }),
     waitedMs: () => 0,
   })
   adapter.use([session, delivery])

@@ -61,7 +61,8 @@ describe('a reply to a write during the fence', () => {
 
   it.each([
     ['it is late', {}, 1, 40],
-    ['the process has read the fence late', { behindMs: 40 }, 1, 0],
+    ['the process has read the fence late', { unreadMs: 53 }, 1, 0],
+    ['it is late together with the time for which the fence was unread', { unreadMs: 25 }, 1, 28],
     ['the replica may lag behind a large batch', {}, 1001, 0],
   ])('waits until the candidate has the write if %s', async (_, settings, count, ms) => {
     const { connector, issue, fence, reply, elapse } = failingOver(replicaAt(99), settings)
@@ -85,7 +86,7 @@ describe('a reply to a write during the fence', () => {
   })
 
   it('does not wait for a command that blocks behind it, and lets reads continue', async () => {
-    const { issue, fence, reply, written } = failingOver(replicaAt(100), { behindMs: 40 })
+    const { issue, fence, reply, written } = failingOver(replicaAt(100), { unreadMs: 65 })
     const commands = issue('incr a', 'blpop queue 0')
     fence()
     await reply(1)
@@ -95,7 +96,7 @@ describe('a reply to a write during the fence', () => {
   })
 
   it('is delivered when the failover is called off', async () => {
-    const { issue, fence, reply, elapse } = failingOver(undefined, { behindMs: 40 })
+    const { issue, fence, reply, elapse } = failingOver(undefined, { unreadMs: 65 })
     const commands = issue('incr a')
     fence()
     await reply(1)
@@ -105,7 +106,7 @@ describe('a reply to a write during the fence', () => {
   })
 
   it('is uncertain, and not retried on the same node, once the failover is overdue', async () => {
-    const rig = failingOver(promotedAt(99), { behindMs: 40, resend: 'all' })
+    const rig = failingOver(promotedAt(99), { unreadMs: 65, resend: 'all' })
     const commands = rig.issue('incr a', 'blpop queue 0')
     rig.fence()
     await rig.reply(1)
@@ -121,7 +122,7 @@ describe('a reply to a write during the fence', () => {
   })
 
   it('is uncertain once the client has ended, even if the old master is frozen', async () => {
-    const { connector, delivery, redis, issue, fence, reply, lose } = failingOver(undefined, { behindMs: 40 })
+    const { connector, delivery, redis, issue, fence, reply, lose } = failingOver(undefined, { unreadMs: 65 })
     const commands = issue('incr a')
     connector.frozen = 'master'
     fence()

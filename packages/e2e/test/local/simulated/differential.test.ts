@@ -38,6 +38,7 @@ it.for([
   ['a stream read waits for a replica, and the next master has none yet', 'combined', '1542916084', []],
   ['close() waits for a partly cached MGET in a switchover', 'combined', '1542916118', []],
   ['a retried transaction calls a script before it loads it', 'faults', '971000213', ['--hooks']],
+  ['the process stalls for just as long as Sentinel takes to promote', 'combined', '970000482', []],
   ['the reply to EVAL is withheld while the next connection opens', 'default', '1593698281', []],
   ['SCRIPT LOAD succeeds behind a refused EVALSHA of its script', 'default', '1593698314', []],
   ['the master is demoted between ROLE and INFO of a handshake', 'default', '1593698342', []],

@@ -70,7 +70,7 @@ export class Commands {
     const { facts } = connector.watch
     const restored = { scripts: facts.scripts, secrets: new SecretsKeeper(() => ({})) }
     const session = new Session({ redis, clock, commands: () => facts.commands, restored })
-    const reading = { isRecent: true, behindMs: 0, whenRecent: (done: () => void) => done() }
+    const reading = { isRecent: true, unreadMs: 0, whenRecent: (done: () => void) => done() }
     const options = {
       redis,
       session,
