@@ -5,7 +5,7 @@ import { refusalOf } from '../delivery/retry/refusal.js'
 import type { Sendable } from '../ioredis/command.js'
 import { definedScriptOf } from '../ioredis/scripts.js'
 import { hasInherited } from '../replication/lineage.js'
-import { isEval, sourceLoadedBy } from '../server/loaded-scripts.js'
+import { isEval, type ScriptSources, sourceLoadedBy, sourceOf } from '../server/loaded-scripts.js'
 import type { ReplicationInfo } from '../server/replication.js'
 import { membersOf, transactionOf } from '../session/transactions.js'
 import { type Doubt, type Entry, isExec } from './entry.js'
@@ -164,13 +164,14 @@ export const asksScriptCache = (command: Sendable): boolean =>
 const loadsScript = (command: Sendable): boolean => sourceLoadedBy(command) !== undefined
 
 /** The commands of a sent entry whose scripts the next master needs, even if the entry is not sent again. */
-export const scriptLoadersOf = ({ command, hasReply, reply }: Entry): Sendable[] => {
+export const scriptLoadersOf = ({ command, hasReply, reply }: Entry, known: ScriptSources): Sendable[] => {
   const transaction = transactionOf(command)
   // The server caches the script of an EVAL that fails while it runs, too.
   if (!transaction) return isEval(command) || (loadsScript(command) && !(reply instanceof Error)) ? [command] : []
+  // A transaction with WATCH is not sent again, so without a reply its scripts may never have been loaded.
   if (!isExec(command) || !(hasReply ? Array.isArray(reply) : transaction.watch === undefined)) return []
   // If the transaction is sent again, none of its commands may find a script that only a later one loads.
   const members = membersOf(command)
-  const asking = members.findIndex(asksScriptCache)
+  const asking = members.findIndex((member) => asksScriptCache(member) && sourceOf(member, known) === undefined)
   return (asking < 0 ? members : members.slice(0, asking)).filter(loadsScript)
 }

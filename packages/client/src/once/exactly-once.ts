@@ -193,6 +193,7 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
     this.#release()
     this.#firstReset?.resolve()
     const { redis, connector, delivery, clock } = this.#parts
+    const { scripts } = connector.watch.facts
     const overwritten = channel?.hazards.overwrittenAt()
     const history = channel?.server?.history
     const entries = [...(channel?.backlog ?? [])]
@@ -221,7 +222,7 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
         command.doubt = doubt && positions.length > 0 ? { ...doubt, overwrittenAt: Math.min(...positions) } : doubt
       }
       // The next connection loads the scripts when it opens, and a command that is recovered from the marker does not run there.
-      if (isSent) for (const loader of scriptLoadersOf(entry)) connector.watch.facts.scripts.executed(loader)
+      if (isSent) for (const loader of scriptLoadersOf(entry, scripts)) scripts.executed(loader)
       if (isSent && !hasReply) {
         const mayRunLate = isRewound || route === 'multi' || route === 'alone'
         this.#marker.isContested ||= mayRunLate

@@ -12,6 +12,8 @@ afterAll(() => stage?.close())
 
 const INCREMENT = "return redis.call('INCR', KEYS[1])"
 
+const shaOf = (lua: string) => createHash('sha1').update(lua).digest('hex')
+
 const largeTransaction = (redis: Redis) =>
   redis
     .multi()
@@ -296,7 +298,7 @@ describe('after a lost connection', () => {
   it('a transaction keeps its replies beside commands that a script cannot run', async () => {
     const redis = await stage.client()
     const lua = `${INCREMENT} -- loaded`
-    const sha = createHash('sha1').update(lua).digest('hex')
+    const sha = shaOf(lua)
     const transaction = () =>
       piped(redis.multi().script('LOAD', lua).evalsha(sha, 1, 'n').eval('return 1', 2, 'k').blpop('k', -1))
     expect(await stage.loseReplies(transaction)).toEqual([sha, 1, 'ERR', 'ERR'])
@@ -352,6 +354,20 @@ describe('after a lost connection', () => {
     expect(await answers).toEqual([[['1-1', ['field', 'value']]], '2-1'])
   })
 
+  it('a durable read of a stream without a later write does not wait for the marker', async () => {
+    const redis = await stage.client({ durable: true })
+    const [replica] = stage.cluster.replicas
+    await redis.xadd('stream', '1-1', 'field', 'value')
+    await stage.cluster.pause(replica)
+    await stage.ask('SET', 'unconfirmed', 1)
+    const answer = result(redis.xrange('stream', '-', '+'))
+    await stage.blocked()
+    await stage.ask('CONFIG', 'SET', 'min-replicas-to-write', 5)
+    stage.relay.cut()
+    await stage.cluster.resume(replica)
+    expect(await answer).toEqual([['1-1', ['field', 'value']]])
+  })
+
   it('a script that the server lacks is not called executed', async () => {
     const redis = await stage.client({ scripts: { bump: { lua: INCREMENT, numberOfKeys: 1 } } })
     const bump = () => result(Reflect.get(redis, 'bump').call(redis, 'n'))
@@ -364,6 +380,10 @@ describe('after a lost connection', () => {
   describe.each([
     ['EVAL', (redis, lua) => result(redis.eval(lua, 1, 'other'))],
     ['EVAL in a transaction', (redis, lua) => piped(redis.multi().eval(lua, 1, 'other'))],
+    [
+      'EVAL behind EVALSHA in a transaction',
+      (redis, lua) => piped(redis.multi().evalsha(shaOf(INCREMENT), 1, 'known').eval(lua, 1, 'other')),
+    ],
     ['SCRIPT LOAD in a transaction', (redis, lua) => piped(redis.multi().script('LOAD', lua).incr('other'))],
     ['SCRIPT LOAD before a write', (redis, lua) => results([redis.script('LOAD', lua), redis.incr('other')])],
   ] as Array<[string, (redis: Redis, lua: string) => Promise<unknown>]>)(
@@ -372,7 +392,7 @@ describe('after a lost connection', () => {
       // A new master has an empty script cache.
       const flush = () => stage.ask('SCRIPT', 'FLUSH')
       const callByHash = (redis: Redis, lua: string) => {
-        const sha = createHash('sha1').update(lua).digest('hex')
+        const sha = shaOf(lua)
         return piped(
           redis
             .multi()
@@ -384,6 +404,7 @@ describe('after a lost connection', () => {
       it('whose reply was lost', async () => {
         const redis = await stage.client()
         const lua = `${INCREMENT} -- lost ${name}`
+        await redis.script('LOAD', INCREMENT)
         await stage.loseReplies(() => load(redis, lua), { meanwhile: flush })
         expect(await callByHash(redis, lua)).toEqual([1, MANY_VALUES.length])
       })
@@ -391,6 +412,7 @@ describe('after a lost connection', () => {
       it('whose reply was waiting for a replica', async () => {
         const redis = await stage.client({ durable: true })
         const lua = `${INCREMENT} -- waiting ${name}`
+        await redis.script('LOAD', INCREMENT)
         const [replica] = stage.cluster.replicas
         await redis.set('first', 1)
         await stage.cluster.pause(replica)
