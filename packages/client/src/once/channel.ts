@@ -370,9 +370,9 @@ export class Channel {
     // A read does not wait for a marker that cannot be reset, unless a later write may have changed its data.
     const isAtRisk = entry.isStored || entry.earlier?.overwrittenAt !== undefined
     // A durable read usually waits for the same replicas, so it can keep its first reply, which lacks the later additions.
-    const mayKeepReply = entry.earlier?.reply !== undefined && this.#sender.isDurableRead(entry.command)
-    const isDue =
-      !(isAtRisk || (mayKeepReply && hazards.of(entry) !== undefined)) || clock.now() - entry.since >= doubtMs
+    const mayKeepReply =
+      entry.earlier?.reply !== undefined && this.#sender.isDurableRead(entry.command) && hazards.of(entry) !== undefined
+    const isDue = !(isAtRisk || mayKeepReply) || clock.now() - entry.since >= doubtMs
     if (entry.kind === 'read' && !obstacles.mayWrite && isDue) this.#sender.resolveWithoutMarker(entry)
     else if (this.#sender.chain.ensureLinked()) this.#sender.resolve(entry)
     return entry.state !== 'in-doubt'

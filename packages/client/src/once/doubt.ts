@@ -5,7 +5,7 @@ import { refusalOf } from '../delivery/retry/refusal.js'
 import type { Sendable } from '../ioredis/command.js'
 import { definedScriptOf } from '../ioredis/scripts.js'
 import { hasInherited } from '../replication/lineage.js'
-import { isEval, type ScriptSources, sourceLoadedBy, sourceOf } from '../server/loaded-scripts.js'
+import { isEval, loadsScript, type ScriptSources, sourceOf } from '../server/loaded-scripts.js'
 import type { ReplicationInfo } from '../server/replication.js'
 import { membersOf, transactionOf } from '../session/transactions.js'
 import { type Doubt, type Entry, isExec } from './entry.js'
@@ -160,8 +160,6 @@ const derivedReply = (command: Sendable): Verdict | undefined =>
 /** Whether the result of a command can depend on what the server's script cache holds. */
 export const asksScriptCache = (command: Sendable): boolean =>
   specOf(command).name === 'script' ? !loadsScript(command) : isByHash(command)
-
-const loadsScript = (command: Sendable): boolean => sourceLoadedBy(command) !== undefined
 
 /** The commands of a sent entry whose scripts the next master needs, even if the entry is not sent again. */
 export const scriptLoadersOf = ({ command, hasReply, reply }: Entry, known: ScriptSources): Sendable[] => {

@@ -10,7 +10,7 @@ import { definedScriptOf } from '../ioredis/scripts.js'
 import type { Data } from '../ioredis/stage.js'
 import { abilitiesOf, serverOf } from '../server/description.js'
 import { encodeWord } from '../server/exchange.js'
-import { isEval, sourceLoadedBy, sourceOf } from '../server/loaded-scripts.js'
+import { isEval, loadsScript, sourceLoadedBy, sourceOf } from '../server/loaded-scripts.js'
 import type { UserPermissions } from '../server/permissions.js'
 import { databaseOf } from '../session/session.js'
 import { membershipOf } from '../session/transactions.js'
@@ -245,7 +245,7 @@ export class Recorder {
   /** Whether sending this command now would load a script that an earlier one, if that is sent again, must not find. */
   loadsTooEarly(command: Sendable): boolean {
     if (this.#lastByHash < (this.#backlog.first?.sequence ?? 1)) return false
-    return isEval(command) ? this.#wouldLoad(command) : sourceLoadedBy(command) !== undefined
+    return isEval(command) ? this.#wouldLoad(command) : loadsScript(command)
   }
 
   /** Whether sending this command loads its script, even if its batch fails. */

@@ -166,6 +166,8 @@ export const sourceLoadedBy = (command: Sendable): unknown => {
   return specOf(command).name === 'script' && /^load$/i.test(String(first)) ? second : undefined
 }
 
+export const loadsScript = (command: Sendable): boolean => sourceLoadedBy(command) !== undefined
+
 const textOf = (source: unknown): string | undefined =>
   typeof source === 'string' ? source : Buffer.isBuffer(source) && isUtf8(source) ? String(source) : undefined
 

@@ -62,7 +62,7 @@ const reportsResult = ({ epoch }: PendingPromotion, observation: Observation): b
 
 /** Until when the other sentinels may still report a promotion that its last leader has dropped. */
 const disputeEndsAt = (promotion: PendingPromotion, observation: Observation, now: number): number => {
-  // If nobody has backed it for a while, the others have had the time to report what the leader had told them.
+  // The other sentinels report an announced promotion within DISPUTED_MS, so an older orphan needs no further wait.
   const mayHaveSpread = promotion.wasAnnounced && now < (promotion.orphanedAt ?? now) + DISPUTED_MS
   if (mayHaveSpread || reportsResult(promotion, observation)) return now + DISPUTED_MS
   // The hook pauses a live master. One that was down can return, and accept writes that the promotion then discards.
