@@ -1,5 +1,7 @@
+import { messageOf } from '../base/errors.js'
 import { sleepOrAbort, until } from '../base/wait.js'
 import type { EventMatch } from '../clusters/events.js'
+import { isDisconnect, isReplyTimeout } from '../clusters/link.js'
 import { majorityOf } from '../clusters/master.js'
 import type { ClientFaultContext, FaultContext, FaultEffect } from './context.js'
 import type { FaultOf } from './fault.js'
@@ -56,15 +58,21 @@ export const forgetMaster = async (
   const { cluster, over } = context
   const node = sentinelAt(cluster, sentinel)
   const { host, port } = cluster.master
-  // Done all the same where the answer comes too late.
-  await cluster.command(node, 'SENTINEL', 'REMOVE', cluster.masterName).catch(() => {})
+  const tell = (subcommand: string, ...args: (string | number)[]): Promise<unknown> =>
+    cluster.command(node, 'SENTINEL', subcommand, cluster.masterName, ...args)
+  await tell('REMOVE').catch((error) => {
+    // The sentinel may have executed a command whose reply is lost or late.
+    if (!isReplyTimeout(error) && !isDisconnect(error)) throw error
+  })
   await sleepOrAbort(forMs, over)
-  // Another fault may have stopped the sentinel meanwhile. It would return without a master, and never heal.
-  if (node.state === 'stopped')
-    await until(() => cluster.command(node, 'PING'), { timeoutMs: 30_000, what: `${sentinel} to restart` })
   const { sentinels, downAfterMs, failoverTimeoutMs } = context.settings
-  await cluster.command(node, 'SENTINEL', 'MONITOR', cluster.masterName, host, port, majorityOf(sentinels))
-  const settings = ['down-after-milliseconds', downAfterMs, 'failover-timeout', failoverTimeoutMs] as const
-  await cluster.command(node, 'SENTINEL', 'SET', cluster.masterName, ...settings)
+  const monitor = async (): Promise<unknown> => {
+    await tell('MONITOR', host, port, majorityOf(sentinels)).catch((error) => {
+      if (!messageOf(error).includes('Duplicate')) throw error
+    })
+    return tell('SET', 'down-after-milliseconds', downAfterMs, 'failover-timeout', failoverTimeoutMs)
+  }
+  // Another fault can stop or freeze the sentinel at any moment. It would return without a master, and never heal.
+  await until(monitor, { timeoutMs: 30_000, what: `${sentinel} to monitor the master again` })
   return { on: [sentinel], detail: `${host}:${port}` }
 }
