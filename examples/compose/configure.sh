@@ -38,10 +38,21 @@ with_includes() {
   done
 }
 
+template_sets() { printf '%s\n' "$template" | grep -qiE "^sentinel $1"'[[:space:]]+"?mymaster"?[[:space:]]'; }
+
+# Later starts ignore MASTER, so a correction could not repair a file that has saved a malformed one.
+check_master() {
+  printf '%s\n' "${MASTER:-}" | grep -qE '^[[:space:]]*[^[:space:]]+[[:space:]]+[0-9]+[[:space:]]*$' ||
+    fail "MASTER is '${MASTER:-}'. Set it to the master's IP address and port, as in '10.0.0.1 6379'."
+}
+
 first_role() {
   if [ "$kind" = sentinel ]; then
+    if template_sets monitor; then return; fi
+    check_master
     echo "sentinel monitor mymaster $MASTER 2"
   elif [ -n "${MASTER:-}" ]; then
+    check_master
     case ${SWITCHMASTER_ADDRESS:-} in "${MASTER% *}" | "${MASTER% *}:${MASTER#* }") ;; *) echo "replicaof $MASTER" ;; esac
   fi
 }
@@ -54,7 +65,7 @@ hook() {
   esac
   # The listener gets too few of the events for the script in this variable, so Sentinel runs the hook, which calls it.
   [ -z "$option" ] || [ -n "${SWITCHMASTER_NOTIFICATION_SCRIPT:-}" ] || return 0
-  if printf '%s\n' "$template" | grep -qiE '^sentinel notification-script[[:space:]]+"?mymaster"?[[:space:]]'; then
+  if template_sets notification-script; then
     [ -n "$option" ] || log 'WARNING: no failover hook, because sentinel.conf names a script. Move that to SWITCHMASTER_NOTIFICATION_SCRIPT.'
   elif [ -x "$folder/scripts/failover-hook.sh" ]; then
     printf 'sentinel notification-script mymaster %s\n' "$(quoted "$folder/scripts/failover-hook.sh")"

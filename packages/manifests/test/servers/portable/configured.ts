@@ -30,10 +30,13 @@ export const startConfigured = async (servers: Servers, kind: NodeKind) => {
     REDIS_SENTINEL_PASSWORD: PASSWORD,
   }
   const options: string[] = []
-  /** Returns the script's log. */
-  const configure = (prelude = ':') => {
+  const attempt = (prelude = ':') => {
     const args = ['-c', `${prelude}; sh "$@"`, 'sh', join(example, 'configure.sh'), kind, file, ...options]
-    const { status, stderr } = spawnSync('sh', args, { cwd, env, encoding: 'utf8' })
+    return spawnSync('sh', args, { cwd, env, encoding: 'utf8' })
+  }
+  /** Returns the script's log. */
+  const configure = (prelude?: string) => {
+    const { status, stderr } = attempt(prelude)
     expect(status, stderr).toBe(0)
     return stderr
   }
@@ -45,6 +48,7 @@ export const startConfigured = async (servers: Servers, kind: NodeKind) => {
     template,
     env,
     options,
+    attempt,
     configure,
     ask: (line: string) => server.ask(...(line.split(' ') as [string])),
     setting: async (name: string) => ((await server.ask('CONFIG', 'GET', name)) as string[])[1],

@@ -1,4 +1,4 @@
-import { appendFileSync, readFileSync, writeFileSync } from 'node:fs'
+import { appendFileSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { Servers } from '../../../../client/test/servers/cli/servers.js'
@@ -166,4 +166,35 @@ test('a failed write leaves the file whole, and the next start applies the chang
   writeFileSync(`${node.file}.new`, 'left by a killed run')
   await node.restart()
   expect(await node.setting('hz')).toBe('20')
+})
+
+test.each([
+  ['redis', [' 6379', '127.0.0.1', '127.0.0.1:6379', '127.0.0.1 port', '127.0.0.1 6379 2']],
+  ['sentinel', [' 6379', '127.0.0.1', '127.0.0.1:6379', '', undefined]],
+] as const)('%s saves no malformed MASTER, so that a correction takes effect', async (kind, values) => {
+  await using servers = new Servers()
+  const server = await startConfigured(servers, kind)
+  const { MASTER } = server.env
+  await server.restart(() => {
+    rmSync(server.file)
+    for (const value of values) {
+      server.env.MASTER = value
+      expect(server.attempt()).toMatchObject({ status: 2, stderr: expect.stringContaining('ERROR: MASTER is') })
+      expect(existsSync(server.file)).toBe(false)
+    }
+    server.env.MASTER = MASTER
+  })
+  expect(read(server.file)).toContain(MASTER)
+  server.env.MASTER = ' 6379'
+  expect(await server.restart()).toBe('')
+})
+
+test('a sentinel needs no MASTER if sentinel.conf names the master', async () => {
+  await using servers = new Servers()
+  const sentinel = await startConfigured(servers, 'sentinel')
+  const { MASTER = '' } = sentinel.env
+  edit(sentinel.template, '# sentinel monitor mymaster MASTER-IP 6379', `sentinel monitor mymaster ${MASTER}`)
+  sentinel.env.MASTER = ''
+  await sentinel.restart(() => rmSync(sentinel.file))
+  expect(await sentinel.ask('SENTINEL GET-MASTER-ADDR-BY-NAME mymaster')).toEqual(MASTER.split(' '))
 })
