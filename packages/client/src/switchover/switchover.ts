@@ -38,8 +38,11 @@ const REPLICA_POLL_MS = 3
 /** The leader aborts after its `failover-timeout`. The switchover waits this much longer to hear of that. */
 const ABORT_GRACE_MS = 5000
 
-/** The leader notices a promotion within a second and then announces it. After this long it is taken for dead. */
-const ANNOUNCEMENT_MS = 2000
+/**
+ * The leader notices a promotion within a second and then announces it. After this long it is taken for dead, which must
+ * be before clients undo their early switch: by default 2 s after the leader has failed.
+ */
+const ANNOUNCEMENT_MS = 1500
 
 /** An announcement by the hook or by this process takes less than this. */
 const EARLY_ANNOUNCEMENT_MS = 250

@@ -157,14 +157,15 @@ export const beliefAfter = (
       if (belief.type !== 'provisional' || !belief.leaders.includes(sentinel)) return belief
       // Another one leads a failover to the same node.
       if (belief.leaders.length > 1) return { ...belief, leaders: belief.leaders.filter((one) => one !== sentinel) }
-      // Writes wait from now on (see fenceAfter), and do so for no longer than in any failover.
-      if (observation.type === 'lost')
-        return belief.isRecorded ? belief : { ...belief, until: Math.min(belief.until, now + fenceTimeoutMs) }
-      // Where it has told nobody, the others will turn the promoted node back into a replica.
-      const isTold = [...views].some(
-        ([other, { announced }]) => other !== sentinel && sameAddress(announced?.address, claim.address),
-      )
-      return isTold ? belief : { ...belief, until: now }
+      // A reset erases the leader's own record, so only another sentinel's counts then.
+      const isRecorded =
+        observation.type === 'lost'
+          ? belief.isRecorded
+          : [...views].some(
+              ([other, { announced }]) => other !== sentinel && sameAddress(announced?.address, claim.address),
+            )
+      // A switchover or a hook may still announce the promotion, so writes wait (see fenceAfter) before it is undone.
+      return isRecorded ? belief : { ...belief, until: Math.min(belief.until, now + fenceTimeoutMs) }
     }
     case 'master-denied':
       // It has been turned back into a replica: nobody is going to confirm it.

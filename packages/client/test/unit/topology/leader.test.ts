@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { RECORDED_MS } from '../../../src/topology/believe.js'
-import { claim, failingOver, node } from './world.js'
+import { claim, failingOver, node, type World } from './world.js'
 
 describe('two sentinels that lead a failover each', () => {
   const both = () => failingOver().hear({ type: 'candidate-seen', candidate: node(2), master: node(1), sentinel: 's2' })
@@ -87,16 +87,24 @@ describe('the sentinel that leads the failover', () => {
     expect(early().answer('s2', claim(2, 2)).hear({ type: 'lost', sentinel: 's1' }).state.fence.type).toBe('open')
   })
 
-  it('takes its promotion back when it is made to forget it before it has told anybody', () => {
+  it('holds writes back when it is reset, because a switchover or a hook may still announce the promotion', () => {
     const world = early().wait(400).hear({ type: 'forgotten', sentinel: 's1' })
-    expect(world.master).toEqual(node(1))
+    expect(world.state.fence).toMatchObject({ type: 'closed', since: 460, until: 2460 })
+    world.wait(1500).answer('s2', claim(2, 2)).answer('s3', claim(2, 2))
+    expect([world.master, world.state.fence.type]).toEqual([node(2), 'open'])
+    expect(world.tellings('rolled-back')).toEqual([])
+  })
+
+  it('takes its promotion back 2 s after a reset if no other sentinel has heard of it', () => {
+    const afterReset = (world: World, sentinel = 's1') => world.hear({ type: 'forgotten', sentinel }).pass(2000)
+    const world = afterReset(early().wait(400))
+    expect([world.master, world.state.fence.type]).toEqual([node(1), 'open'])
     expect(world.tellings('rolled-back')).toHaveLength(1)
-    expect(early().hear({ type: 'forgotten', sentinel: 's2' }).master).toEqual(node(2))
-    const recorded = early().hear({ type: 'announced', sentinel: 's1', to: node(2) })
-    expect(recorded.hear({ type: 'forgotten', sentinel: 's1' }).master).toEqual(node(1))
+    expect(afterReset(early(), 's2').master).toEqual(node(2))
+    const recorded = afterReset(early().hear({ type: 'announced', sentinel: 's1', to: node(2) }))
+    expect(recorded.master).toEqual(node(1))
     expect(recorded.answer('s1', claim(1, 2)).master).toEqual(node(1))
-    const told = early().hear({ type: 'announced', sentinel: 's2', to: node(2) })
-    expect(told.hear({ type: 'forgotten', sentinel: 's1' }).master).toEqual(node(2))
+    expect(afterReset(early().hear({ type: 'announced', sentinel: 's2', to: node(2) })).master).toEqual(node(2))
   })
 
   it('takes it back as well when it has recorded it, and is the only one that has', () => {

@@ -157,7 +157,7 @@ describe.each([
 
     it('keeps writes from the old master until the other sentinels reply', () => {
       const world = reset()
-      expect([world.master, world.state.fence.type]).toEqual([node(1), 'closed'])
+      expect([world.master, world.state.fence.type]).toEqual([node(promote === 'early' ? 2 : 1), 'closed'])
       world.answer('s2', claim(2, 2)).answer('s3', claim(2, 2))
       expect([world.master, world.state.fence.type]).toEqual([node(2), 'open'])
     })
