@@ -122,7 +122,7 @@ export const beliefAfter = (
   { belief, phase, views, pending }: TopologyState,
   observation: Observation,
   now: number,
-  { promote, confirmTimeoutMs, fenceTimeoutMs }: Policy,
+  { promote, confirmTimeoutMs, fence, fenceTimeoutMs }: Policy,
 ): Belief | undefined => {
   if (belief === undefined) return undefined
   const { claim } = belief
@@ -157,15 +157,16 @@ export const beliefAfter = (
       if (belief.type !== 'provisional' || !belief.leaders.includes(sentinel)) return belief
       // Another one leads a failover to the same node.
       if (belief.leaders.length > 1) return { ...belief, leaders: belief.leaders.filter((one) => one !== sentinel) }
-      // A reset erases the leader's own record, so only another sentinel's counts then.
-      const isRecorded =
-        observation.type === 'lost'
-          ? belief.isRecorded
-          : [...views].some(
-              ([other, { announced }]) => other !== sentinel && sameAddress(announced?.address, claim.address),
-            )
-      // A switchover or a hook may still announce the promotion, so writes wait (see fenceAfter) before it is undone.
-      return isRecorded ? belief : { ...belief, until: Math.min(belief.until, now + fenceTimeoutMs) }
+      // Writes wait from now on (see fenceAfter), and do so for no longer than in any failover.
+      const until = Math.min(belief.until, now + fenceTimeoutMs)
+      if (observation.type === 'lost') return belief.isRecorded ? belief : { ...belief, until }
+      const isTold = [...views].some(
+        ([other, { announced }]) => other !== sentinel && sameAddress(announced?.address, claim.address),
+      )
+      if (isTold) return belief
+      // The others will demote the node unless a switchover or a hook announces it. Without a fence, waiting for that
+      // would put more writes at risk.
+      return { ...belief, leaders: [], until: fence === 'off' ? now : until }
     }
     case 'master-denied':
       // It has been turned back into a replica: nobody is going to confirm it.

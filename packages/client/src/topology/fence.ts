@@ -31,7 +31,7 @@ interface Moment {
 /**
  * Whether writes wait, after one more thing was heard: from the moment in which a candidate is known until it is master,
  * or will not become it, or has not for `fenceTimeoutMs`. They wait once more when the sentinel that leads the failover
- * is lost or reset before anybody has confirmed an early switch: until somebody does, or it is undone, or for as long again.
+ * is lost before anybody has confirmed an early switch: until somebody does, or it is undone, or for as long again.
  * And they wait when a replica is master without a word before, until a sentinel says so, too. No time limit ends
  * the wait while a promotion is unsettled.
  */
@@ -45,9 +45,7 @@ export const fenceAfter = (before: Fence, moment: Moment, told: Consequence[]): 
     return isRenewed ? { type: 'closed', since: now, until: now + policy.fenceTimeoutMs, stage: 'waiting' } : fence
   }
   const orphaned =
-    (observation.type === 'lost' || observation.type === 'forgotten') &&
-    belief?.type === 'provisional' &&
-    belief.leaders.includes(observation.sentinel)
+    observation.type === 'lost' && belief?.type === 'provisional' && belief.leaders.includes(observation.sentinel)
   const unannounced =
     observation.type === 'replica-promoted' && !sameAddress(observation.replica, belief?.claim.address)
   const isBeginning = has(told, 'candidate-selected') || orphaned || unannounced

@@ -180,8 +180,9 @@ export const withBegun = (
   return [...others, { ...found, leaders, since: now, wasAnnounced: false, hasSwitchedEarly }].slice(-MOST_PENDING)
 }
 
-/** Whether a pending promotion could discard a write to the master that is believed now. */
+/** Whether a write to the believed master could be discarded: by a pending promotion, or because its own has no leader. */
 export const isUnsettled = (state: TopologyState): boolean => {
+  if (state.belief?.type === 'provisional' && state.belief.leaders.length === 0) return true
   const latest = state.pending.at(-1)
   return (
     latest !== undefined && !(sameAddress(latest.candidate, state.belief?.claim.address) && isBacked(latest, state))

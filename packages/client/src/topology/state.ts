@@ -43,7 +43,7 @@ export type Belief =
       readonly claim: Claim
       readonly since: number
       readonly previous: Claim
-      /** The sentinels that had chosen it: the first that can confirm it. */
+      /** The sentinels that had chosen it: the first that can confirm it. None is left if they were all reset. */
       readonly leaders: readonly string[]
       /** Whether a sentinel has announced it: then it has the new epoch on disk, and will confirm it even after a crash. */
       readonly isRecorded: boolean
@@ -213,4 +213,4 @@ export type Consequence =
   | { readonly type: 'quorum-lost' | 'quorum-restored'; readonly reachable: number; readonly known: number }
 
 /** What the client was told to do in a failover. */
-export type Policy = Pick<Failover, 'fenceTimeoutMs' | 'promote' | 'confirmTimeoutMs'>
+export type Policy = Pick<Failover, 'fence' | 'fenceTimeoutMs' | 'promote' | 'confirmTimeoutMs'>

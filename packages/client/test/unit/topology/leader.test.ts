@@ -95,6 +95,20 @@ describe('the sentinel that leads the failover', () => {
     expect(world.tellings('rolled-back')).toEqual([])
   })
 
+  it("holds them until the switch is undone, although another sentinel's failover is aborted meanwhile", () => {
+    const world = early().hear({ type: 'forgotten', sentinel: 's1' }).wait(200)
+    world.hear({ type: 'candidate-seen', candidate: node(3), master: node(1), sentinel: 's2' })
+    world.hear({ type: 'forgotten', sentinel: 's2' })
+    expect([world.master, world.state.fence.type]).toEqual([node(2), 'closed'])
+    expect([world.pass(1800).master, world.state.fence.type]).toEqual([node(1), 'open'])
+  })
+
+  it("takes its promotion back at once after a reset with fence: 'off', which would not hold the writes", () => {
+    const world = failingOver({ fence: 'off' }).hear({ type: 'candidate-promoted', candidate: node(2) })
+    expect(world.master).toEqual(node(2))
+    expect(world.hear({ type: 'forgotten', sentinel: 's1' }).master).toEqual(node(1))
+  })
+
   it('takes its promotion back 2 s after a reset if no other sentinel has heard of it', () => {
     const afterReset = (world: World, sentinel = 's1') => world.hear({ type: 'forgotten', sentinel }).pass(2000)
     const world = afterReset(early().wait(400))

@@ -11,7 +11,7 @@ import {
 
 export const node = (n: number): Address => ({ host: `10.0.0.${n}`, port: 6379 })
 export const claim = (n: number, epoch: number): Claim => ({ address: node(n), epoch })
-export const POLICY: Policy = { fenceTimeoutMs: 2000, promote: 'early', confirmTimeoutMs: 3000 }
+export const POLICY: Policy = { fence: 'writes', fenceTimeoutMs: 2000, promote: 'early', confirmTimeoutMs: 3000 }
 export const SENTINELS = ['s1', 's2', 's3'] as const
 
 /** A topology and a clock, told one thing after the other. */
