@@ -1,6 +1,6 @@
 import { type Address, sameAddress } from '../base/address.js'
 import { choiceOf } from './phase.js'
-import type { Consequence, Observation, PendingPromotion, TopologyState, View } from './state.js'
+import type { Belief, Consequence, Observation, PendingPromotion, TopologyState, View } from './state.js'
 import { agreedIn, namesAsMaster } from './views.js'
 
 // A promotion that the sentinels have not settled may still take effect, and would then discard whatever the old master
@@ -140,6 +140,9 @@ const reviewed = (
 export const stillPending = (state: TopologyState, observation: Observation, now: number): Pending =>
   state.pending.flatMap((promotion) => reviewed(promotion, state, observation, now) ?? [])
 
+const isLeaderless = (belief: Belief | undefined): boolean =>
+  belief?.type === 'provisional' && belief.leaders.length === 0
+
 /** The promotion that this step has brought to light, if any. */
 const begun = (
   { belief, phase, views }: TopologyState,
@@ -152,6 +155,10 @@ const begun = (
   if (choice && told.some(({ type }) => type === 'candidate-selected')) {
     const wasMasterDown = phase.type === 'failing-over' && phase.reason === 'master-down'
     return { candidate: choice.candidate, leaders: [choice.leader], epoch, wasMasterDown }
+  }
+  // The phase ignores a failover to the believed master, but this switch may be undone before that failover ends.
+  if (observation.type === 'candidate-seen' && isLeaderless(belief) && sameAddress(observation.candidate, address)) {
+    return { candidate: address, leaders: [observation.sentinel], epoch }
   }
   // Nobody has announced it, so any sentinel may be its leader.
   if (observation.type === 'replica-promoted' && !sameAddress(observation.replica, address)) {
@@ -182,7 +189,7 @@ export const withBegun = (
 
 /** Whether a write to the believed master could be discarded: by a pending promotion, or because its own has no leader. */
 export const isUnsettled = (state: TopologyState): boolean => {
-  if (state.belief?.type === 'provisional' && state.belief.leaders.length === 0) return true
+  if (isLeaderless(state.belief)) return true
   const latest = state.pending.at(-1)
   return (
     latest !== undefined && !(sameAddress(latest.candidate, state.belief?.claim.address) && isBacked(latest, state))

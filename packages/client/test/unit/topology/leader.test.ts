@@ -103,6 +103,31 @@ describe('the sentinel that leads the failover', () => {
     expect([world.pass(1800).master, world.state.fence.type]).toEqual([node(1), 'open'])
   })
 
+  describe.each([undefined, 'promotion', 'answer'] as const)(
+    'is reset, and another one selects the same node (%s)',
+    (by) => {
+      const undone = () =>
+        early()
+          .hear({ type: 'forgotten', sentinel: 's1' })
+          .pass(1700)
+          .hear({ type: 'candidate-seen', candidate: node(2), master: node(1), sentinel: 's2', ...(by && { by }) })
+          .wait(300)
+          .hear({ type: 'time-passed' })
+
+      it('holds writes after the switch is undone, until that failover is complete', () => {
+        const world = undone()
+        expect([world.master, world.state.fence.type]).toEqual([node(1), 'closed'])
+        world.wait(600).answer('s2', claim(2, 2)).answer('s3', claim(2, 2))
+        expect([world.master, world.state.fence.type]).toEqual([node(2), 'open'])
+      })
+
+      it('sends them to the old master once that failover is aborted', () => {
+        const world = undone().hear({ type: 'failover-ended', master: node(1), sentinel: 's2' })
+        expect([world.master, world.state.fence.type]).toEqual([node(1), 'open'])
+      })
+    },
+  )
+
   it("takes its promotion back at once after a reset with fence: 'off', which would not hold the writes", () => {
     const world = failingOver({ fence: 'off' }).hear({ type: 'candidate-promoted', candidate: node(2) })
     expect(world.master).toEqual(node(2))
