@@ -1,5 +1,6 @@
 import { expect } from 'vitest'
 import { outage } from '../../../../e2e/src/clusters/kind/faults/outage.js'
+import { moveMaster } from '../../../../e2e/src/clusters/kind/machines.js'
 import { sharedCluster, test } from '../../../../e2e/test/kind/kind.js'
 import { eachRound, rounds } from '../../../../e2e/test/rounds.js'
 import { expectFormed } from './formed.js'
@@ -18,8 +19,11 @@ test('pods that have all started at once are a cluster with exactly one master',
 test('all pods are deleted before a switchover can begin: the same master, and all data', {
   timeout: KEPT * 180_000,
 }, async () => {
+  // A cluster that has forgotten its master falls back to the first pod, so another pod has to be master.
+  const master = 'redis-1'
+  await moveMaster(cluster(), master)
+  await cluster().waitHealthy()
   await fill(cluster(), KEYS)
-  const master = cluster().master.name
   for (let round = 1; round <= KEPT; round++) {
     await Promise.all(cluster().sentinels.map((sentinel) => cluster().pause(sentinel)))
     await outage(cluster(), { volumes: false })
