@@ -29,11 +29,13 @@ interface Moment {
 }
 
 /**
- * Whether writes wait, after one more thing was heard: from the moment in which a candidate is known until it is master,
- * or will not become it, or has not for `fenceTimeoutMs`. They wait once more when the sentinel that leads the failover
- * is lost or reset before anybody has confirmed an early switch: until somebody does, or it is undone, or for as long
- * again. And they wait when a replica is master without a word before, until a sentinel says so, too. No time limit
- * ends the wait while a promotion is unsettled.
+ * Returns the fence after an observation. Writes are held in three cases:
+ *
+ * - A candidate is selected, until it is promoted or its failover is aborted.
+ * - The leader is unreachable or reset before an early switch is confirmed, until the switch is confirmed or undone.
+ * - A replica is promoted without an announcement, until a sentinel reports it as master.
+ *
+ * Each wait normally ends after `fenceTimeoutMs`, but not while a promotion is unsettled.
  */
 export const fenceAfter = (before: Fence, moment: Moment, told: Consequence[]): Fence => {
   const { observation, belief, now, policy, leader } = moment

@@ -43,7 +43,7 @@ export type Belief =
       readonly claim: Claim
       readonly since: number
       readonly previous: Claim
-      /** The sentinels that had chosen it: the first that can confirm it. None is left if all were reset before it spread. */
+      /** These sentinels selected it. The list is empty if all were reset before another sentinel announced it. */
       readonly leaders: readonly string[]
       /** Whether a sentinel has announced it: then it has the new epoch on disk, and will confirm it even after a crash. */
       readonly isRecorded: boolean
