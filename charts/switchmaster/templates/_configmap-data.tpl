@@ -28,6 +28,7 @@ yield-seconds: "45"
 {{- end }}
 
 {{- define "switchmaster.data.redis-core-scripts" }}
+core-copies.sh: {{ .Files.Get "files/base/scripts/core-copies.sh" | toJson }}
 core-data.sh: {{ .Files.Get "files/base/scripts/core-data.sh" | toJson }}
 core-discovery.sh: {{ .Files.Get "files/base/scripts/core-discovery.sh" | toJson }}
 core-clients.sh: {{ .Files.Get "files/base/scripts/core-clients.sh" | toJson }}
@@ -35,6 +36,7 @@ core-election.sh: {{ .Files.Get "files/base/scripts/core-election.sh" | toJson }
 core-failover.sh: {{ .Files.Get "files/base/scripts/core-failover.sh" | toJson }}
 core-memory.sh: {{ .Files.Get "files/base/scripts/core-memory.sh" | toJson }}
 core-persistence.sh: {{ .Files.Get "files/base/scripts/core-persistence.sh" | toJson }}
+core-position.sh: {{ .Files.Get "files/base/scripts/core-position.sh" | toJson }}
 core-process.sh: {{ .Files.Get "files/base/scripts/core-process.sh" | toJson }}
 core-startup.sh: {{ .Files.Get "files/base/scripts/core-startup.sh" | toJson }}
 core-switchover.sh: {{ .Files.Get "files/base/scripts/core-switchover.sh" | toJson }}

@@ -18,6 +18,7 @@ start_server() {
   $ENTRYPOINT "$SERVER" "$conf" "$@" 9<"$RUN_DIR" &
   server_pid=$!
   cancel_children_after_failovers "$conf" &
+  track_position &
 }
 
 # await_exit_or_signal: sets server_exit_code, unless server_stopping is set.
@@ -41,6 +42,7 @@ shut_down_server() {
   while kill -0 "$server_pid" 2>/dev/null; do
     if [ "$ticks" = "$due" ]; then
       info=$(ask_redis "$SELF" INFO)
+      printf '%s\n' "$info" | record_position
       request_shutdown "$info"
       case $info in *aof_rewrite_in_progress:0*) due=$((due + 300)) ;; *) due=$((due + 10)) ;; esac
     fi

@@ -2,12 +2,16 @@
 # Starts a Redis node safely: decides its role, and requests a failover if it must not return as master.
 # Needs core-discovery.sh and core-data.sh.
 
+. "$SCRIPTS/core-copies.sh"
 . "$SCRIPTS/core-process.sh"
 
 # How long a named master gives the sentinels to promote a peer that kept running.
 startup_yield_seconds=0
-# How long silent nodes are awaited before the replies of the others are enough.
+# How long the replicas wait for their master even if they have all its durable writes, because it may have other writes too.
 startup_await_seconds=0
+# The latest facts of the sentinels.
+# shellcheck disable=SC2034 # the platforms set it, and core-copies.sh reads it
+sentinel_facts=''
 # Since when the sentinels have reported a master, and since when the data has been without one, as Unix times.
 startup_named_since=0 startup_away_since=0
 # When this node may request another failover.
@@ -28,19 +32,25 @@ await_next_verdict() { if [ "$(date +%s)" -lt $((startup_named_since + startup_y
 
 # self_facts: prints what this node knows without asking:
 #   self NAME ADDRESS data|incomplete|damaged|blank SECONDS-SINCE-IT-WAS-LAST-ALIVE SECONDS-SINCE-A-MASTER-IS-NAMED
+#   board NAME ADDRESS ...   its own (core-copies.sh)
 #   persistence aof|rdb|none [synchronous]
 #   outlived ADDRESS    the master that this node has seen fail, if any
-#   limits SENTINELS NODES SECONDS-TO-YIELD SECONDS-TO-AWAIT-ABSENT-NODES
+#   recover ADDRESS     the master that an operator has chosen, if any
+#   limits SENTINELS SECONDS-TO-YIELD SECONDS-TO-AWAIT [final]   With "final", the user has set await-seconds, and accepts a loss after it.
 #   spare NAME          for each node beyond the configured number
 self_facts() {
-  local now name
-  now=$(date +%s)
-  echo "self $SELF $(address_of "$SELF") $(data_state) $((now - startup_away_since)) $((now - startup_named_since))"
+  local now name address
+  now=$(date +%s) address=$(address_of "$SELF")
+  echo "self $SELF $address $(data_state) $((now - startup_away_since)) $((now - startup_named_since))"
+  echo "board $SELF $address $board_text"
   echo "persistence ${data_persistence:-} ${data_is_synchronous:+synchronous}"
   [ ! -f "$STATE_DIR/outlived" ] || echo "outlived $(cat "$STATE_DIR/outlived")"
-  echo "limits $SENTINELS $REPLICAS $startup_yield_seconds $startup_await_seconds"
+  [ -z "$recovered_master" ] || echo "recover $recovered_master"
+  echo "limits $SENTINELS $startup_yield_seconds $startup_await_seconds $(wait_is_final)"
   for name in $(redis_names); do ! is_spare "$name" || echo "spare $name"; done
 }
+
+wait_is_final() { [ -z "$(setting await-seconds '')" ] || echo final; }
 
 # verdict_of FACTS: prints the verdict for the facts of the other servers.
 verdict_of() { { self_facts; echo "$1"; } | decide; }
@@ -57,58 +67,52 @@ SENTINEL_CHOICE='
   function choice_is_worse(has_all_writes) { return choice != "" && (!choice_is_current || (has_all_writes && choice_offset < highest_offset)) }'
 
 # decide: reads facts and prints one verdict, without side effects. It expects self_facts, then the sentinels' facts, and then, once
-# the other nodes were asked, the line "asked peers" and their facts. A node that waits may be listed as
-# "board NAME ADDRESS STATE". The line "promotable" says that Sentinel could promote this node even if it is empty.
+# the other nodes were asked, the line "asked peers", their facts and their boards. "replies ADDRESS" is a running master that is none
+# of the nodes.
 #   board REASON     No majority of the sentinels reports a master. Do not listen, and show them what this node has.
 #   peers REASON     Ask the other nodes first.
-#   follow ADDRESS   Start as its replica, which is eligible for promotion once it is in sync.
-#   inherit ADDRESS  Start as the replica of a master that is gone, eligible at once, because no reachable node has more data.
+#   follow ADDRESS   Start as the replica of this running master, and become eligible for promotion once in sync.
+#   inherit ADDRESS  Start as the replica of a master that is gone, eligible at once. Only the node with the best copy gets this.
 #   serve REASON     Start as master.
 #   yield REASON     This node is named as master and must not be it. Do not listen, and request a failover.
 #   wait REASON      Do not listen, and ask again.
-#   defer REASON     The same, in favour of a node that may have newer data. The caller must not put a time limit on it.
 # A majority of the sentinels decides. A node never appoints itself, and silence never counts as a reply. A node that a running peer
 # refuses must wait: no peer could replicate what it accepted as master, and it could not replicate either.
 decide() {
-  awk "$SENTINEL_CHOICE"'
-    # The configured number may lag behind a scaling. A spare node can prove that there is data, but not that there is none.
-    function counts(name) { return !(name in spare) }
+  awk "$SENTINEL_CHOICE$COPIES"'
     function reason() { sub(/^.* refuses /, ""); return " (" $0 ")" }
     function host(address) { sub(/:[0-9]+$/, "", address); return address }
-    function heard(name) { if (counts(name) && !(name in answered)) { answered[name] = 1; seen++ } }
+    function verdict(text) { print text; exit }
+    function miss(name) { missing++; absentees = absentees " " name }
     { kind = $1; name = $2; state = kind == "sentinel" ? $3 : $4 }
     kind == "self" {
       me = name; address = $3; away = $5; waited = $6
-      known[address]; hosts[host(address)]
+      name_at[address] = me; hosts[host(address)]
       damaged = state == "damaged"; blank = damaged || state == "blank"; incomplete = state == "incomplete"
     }
     kind == "persistence" { has_all_writes = $3 == "synchronous"; is_cache = $2 == "none" }
-    kind == "promotable" { promotable = 1 }
     kind == "rank" { priority_of[name] = $3 + 0; offset_of[name] = $4 + 0 }
     kind == "spare" { spare[name] }
     kind == "asked" { asked = 1 }
     kind == "outlived" { gone = $2 }
-    kind == "limits" { sentinels = $2; pods = $3; yield_for = $4; await_for = $5 }
-    kind == "sentinel" && state == "names" {
-      reported = $4; epoch = $5 + 0
-      answers++
-      if (answers == 1 || epoch > newest) { newest = epoch; split("", votes) }
-      if (epoch == newest) votes[reported]++
-    }
-    kind == "replica" { peer = $2; link = $3; if (link == "up") reached[peer]; if ($4 == "excluded") excluded[peer] }
-    kind == "redis" { peer = $3; known[peer]; hosts[host(peer)] }
+    kind == "recover" { recovered = $2 }
+    kind == "replies" { served[$2] }
+    kind == "limits" { sentinels = $2; yield_for = $3; await_for = $4; wait_is_final = $5 == "final" }
+    kind == "sentinel" && state == "names" { reports[name] = $4; epoch_of[name] = $5 + 0; if ($6 == "new") is_new[name]; else has_old = 1 }
+    kind == "sentinel" && state != "names" { mute = mute " " name }
+    kind == "replica" { peer = $2; link = $3; addresses[++count] = peer; listed[peer]; if (link == "up") reached[peer]; if ($4 == "excluded") excluded[peer] }
+    kind == "redis" { peer = $3; name_at[peer] = name; hosts[host(peer)]; if (!(name in spare)) addresses[++count] = peer }
     kind == "redis" && state == "serves" {
       role = $5; keys = $6; uptime = $7; link = $8; its_master = $9
       served[peer]
-      if (link != "never") { witness = name; if (keys > 0) richer = name }
-      heard(name)
-      if (keys > 0) rich = rich " " name
+      running[name] = !keys ? "blank" : link == "stale" && !blank ? "stale" : "running"
+      if (link == "down") has_replicated[name]
       # The sentinels promote an empty replica like any other. A pod without data does not know how long it was away.
       kept_running = link == "down" && (blank || uptime > away + 1)
       # Incomplete files are older than those of a replica that has restarted too.
       is_newer = kept_running || (incomplete && link != "stale" && keys > 0)
       if (is_newer) outlived = outlived " " name
-      if (role == "slave" && !(peer in excluded)) { current[name] = is_newer || link == "up"; if (keys > 0) has_keys[name] }
+      if (role == "slave" && !(peer in excluded)) current[name] = is_newer || link == "up"
       if (role == "master") promoted = promoted " " name
       if (its_master == address) follows_me[peer]
       if (link == "up" && its_master == address) linked = linked " " name
@@ -117,92 +121,84 @@ decide() {
     kind == "redis" && state == "silent" { silent = silent " " name; if (peer in reached && $NF != "proxy") slow = 1 }
     kind == "sentinel" && state == "refuses" { closed = closed " " name; why = reason() }
     kind == "redis" && state == "refuses" { strangers = strangers " " name; why = reason() }
-    # A peer that does not listen yet shows on its board what it has.
-    kind == "board" && name != me && state != "silent" {
-      heard(name)
-      board[$3] = state
-      if (state != "blank" && !(damaged && state == "damaged")) rich = rich " " name
-      if (state == "data") complete = complete " " name
-    }
+    kind == "board" && state != "silent" { add_board(); name_at[$3] = name }
     END {
-      if (answers < int(sentinels / 2) + 1) {
-        print "board only", answers + 0, "of", sentinels, "sentinels report a master" (closed == "" ? "" : "; refused by" closed why)
-        exit
+      for (name in reports) {
+        # A rebuilt sentinel only repeats its first configuration.
+        if (has_old && name in is_new && reports[name] != recovered) { rebuilt++; continue }
+        if (!answers++ || epoch_of[name] > newest) { newest = epoch_of[name]; split("", votes) }
+        if (epoch_of[name] == newest) votes[reports[name]]++
       }
       for (candidate in votes) { candidates++; if (votes[candidate] > most) { most = votes[candidate]; named = candidate } }
+      if (recovered in votes) named = recovered
+      else if (answers <= sentinels / 2)
+        verdict("board only " (answers + 0) " of " sentinels " sentinels report a master" (closed != "" ? "; refused by" closed why : \
+          rebuilt ? ", apart from rebuilt ones. Start what is missing, or run recover" : mute != "" ? "; missing:" mute : ""))
       # The sentinels must agree within an epoch. Only a failover, which raises the epoch, resolves a disagreement.
-      if (candidates > 1 && most < int(sentinels / 2) + 1) {
-        print "wait the sentinels report different masters at epoch", newest
-        exit
-      }
-      if (!asked) { print "peers", named, "named at epoch", newest; exit }
+      else if (candidates > 1 && most <= sentinels / 2) verdict(sprintf("wait the sentinels report different masters at epoch %.0f", newest))
+      if (!asked) verdict(sprintf("peers %s named at epoch %.0f", named, newest))
+      if (recovered == address && named == address && !damaged) verdict("serve an operator has chosen this pod with recover")
+
       for (name in current) consider(name, name in priority_of ? priority_of[name] : 100, offset_of[name] + 0, current[name])
       # The ports have changed since the sentinels started, so the master looks dead to them.
-      if (!(named in known) && host(named) in hosts) {
-        print "wait the sentinels report", named, "as master, but its Service now has a different port: restart the sentinels"
-        exit
-      }
+      if (!(named in name_at) && !(named in served) && host(named) in hosts)
+        verdict("wait the sentinels report " named " as master, but its Service now has a different port: restart the sentinels")
       # This node was promoted just before it stopped. The two would replicate from each other.
-      if (named in follows_me && waited < yield_for) { print "wait the sentinels still report", named, "as master, which replicates from this pod"; exit }
-      # If the master is gone, a node that its peers refuse must not be available for promotion.
-      if (named != address && strangers != "" && !(named in served)) { print "wait refused by" strangers why; exit }
-      # All nodes have stopped, and the master stopped last. A node that listens before the master is back could be promoted.
-      # One that starts during a promotion would miss it, and follow the dead master until failover-timeout.
-      if (named != address && (!blank || promotable) && !(named in served) && (witness == "" || promoted != "") && gone != named) {
-        if (!blank && !incomplete && !is_cache) limit = board[named] == "" || board[named] == "data" ? await_for : 0
-        # A node without complete data leaves the promotion to one that has it, however late that one has started.
-        else if (complete != "" || choice in has_keys || (promoted != "" && !is_cache)) limit = waited + 1
-        else if (rich != "") limit = await_for + yield_for
-        else limit = is_cache && board[named] == "" ? 3 : await_for
-        if (waited < limit) { print "defer the master", named, "is unreachable and may have the newest data"; exit }
-      }
-      # A resync replaces damaged files. Without a master they may be the only copy, so an operator has to look at them.
-      if (named != address && damaged && !(named in served)) {
-        print "wait the data files of this pod cannot be loaded, and the master", named, "is unreachable for a full resync"
-        exit
-      }
-      # The data of a starting node is as old as its last stop, and the sentinels cannot see that.
-      if (named != address) {
-        surpassed = (named in served) || (richer != "" && gone != named)
-        print (blank || surpassed ? "follow" : "inherit"), named
-        exit
-      }
-      if (strangers != "") { print "wait this pod is the elected master, but is refused by" strangers why; exit }
-      # A replica is master a second before the sentinels say so.
-      if (promoted != "" && waited < yield_for) { print "wait the sentinels still report this pod as master, but" promoted " has already been promoted"; exit }
+      if (named in follows_me && waited < yield_for) verdict("wait the sentinels still report " named " as master, which replicates from this pod")
+      if (named != address && named in served) verdict("follow " named)
 
-      present = seen + counts(me)
-      majority = int(pods / 2) + 1
-      lack = damaged ? "the data files of this pod cannot be loaded" : "this pod is empty"
-      if (blank && rich != "") { print "yield", lack ", and there is data in" rich; exit }
-      if (damaged) { print "wait", lack ", and no reachable pod has data"; exit }
-      if (incomplete && complete != "" && waited < await_for) { print "wait the files of this pod are incomplete, and there is data in" complete; exit }
-      # Any delay would let the sentinels promote that replica.
-      if (!blank && !slow && choice_is_worse(has_all_writes && !incomplete)) {
-        print "serve elected by the sentinels, and", (outlived == "" ? "no reachable pod has newer data" : "they would promote " choice ", which has less data")
-        exit
+      # The master may have accepted writes alone since the sentinels have forgotten a node.
+      for (peer in name_at) if (peer != named && !(peer in listed) && name_at[peer] in copy) sub(/^data$/, "incomplete", copy[name_at[peer]])
+      for (name in running) add_copy(name, running[name] == "running" && name in has_replicated && name in priority_of && !priority_of[name] ? "standby" : running[name])
+      addresses[0] = named
+      for (i = 0; i <= count; i++) {
+        name = addresses[i] in name_at ? name_at[addresses[i]] : addresses[i]
+        if (!(name in member)) { member[name]; if (name in copy) present++; else miss(name) }
       }
+      if (!(me in member) && !(me in spare)) present++
+      master = named in name_at ? name_at[named] : named
+      best = best_copy(master)
+      has_waited = waited >= await_for || gone == named
+      # In a cache, a node that has stopped has no data to wait for.
+      if (is_cache) may_start = !missing || (waited >= 3 && !slow && (present > missing || silent == ""))
+      else may_start = has_durable_writes(best, missing) || (wait_is_final && has_waited && (grade(best) || present > missing))
+
+      if (named != address) {
+        # A node that its peers refuse must not be available for promotion.
+        if (strangers != "") verdict("wait refused by" strangers why)
+        # A resync replaces damaged files. Without a master they may be the only copy, so an operator has to look at them.
+        if (damaged) verdict("wait the data files of this pod cannot be loaded, and the master " named " is unreachable for a full resync")
+        if (promoted != "" || copy[best] == "running") verdict("wait the master " named " is down, and the sentinels have yet to promote" (promoted != "" ? promoted : " " best))
+        if (!may_start) verdict("wait " awaiting(absentees))
+        if (master in copy ? copy[master] == "data" : !is_cache && !has_waited) verdict("wait the master " named " is unreachable and may have the newest data")
+        verdict(best == me ? "inherit " named : "wait " best " has the best copy of the data, and starts first")
+      }
+      if (strangers != "") verdict("wait this pod is the elected master, but is refused by" strangers why)
+      # A replica is master a second before the sentinels say so.
+      if (promoted != "" && waited < yield_for) verdict("wait the sentinels still report this pod as master, but" promoted " has already been promoted")
+
+      lack = damaged ? "the data files of this pod cannot be loaded" : blank ? "this pod is empty" : "the files of this pod are incomplete"
+      if (blank && copy[best] == "running") verdict("yield " lack ", and there is data in " best)
+      # Any delay would let the sentinels promote that replica.
+      if (!blank && !slow && choice_is_worse(has_all_writes && !incomplete))
+        verdict("serve elected by the sentinels, and " (outlived == "" ? "no reachable pod has newer data" : "they would promote " choice ", which has less data"))
       # The previous process at this address has not ended yet.
-      if (linked != "" && waited < yield_for) { print "wait replicas are still connected to the previous process of this pod:" linked; exit }
+      if (linked != "" && waited < yield_for) verdict("wait replicas are still connected to the previous process of this pod:" linked)
       # Replicas that kept running may have a newer history than this disk, so one of them should be promoted.
       can_yield = outlived != "" && choice != "" && !choice_is_worse(has_all_writes && !blank && !incomplete)
-      if (can_yield && waited < yield_for + (incomplete ? await_for : 0)) { print "yield newer data may exist on" outlived; exit }
-      if (incomplete && present < pods && waited < await_for + 3) {
-        print "wait the files of this pod are incomplete, and only", present, "of", pods, "pods have reported their state"
-        exit
-      }
-      if (blank) {
-        # In a cache, a node that has stopped has no data to wait for.
-        has_waited = (present >= majority && waited >= await_for) || (is_cache && waited >= 3 && !slow && (present >= majority || silent == ""))
-        if (present >= pods) print "serve elected by the sentinels, and all", pods, "pods are empty"
-        else if (has_waited) print "serve elected by the sentinels, and all", present, "reachable pods are empty"
-        else print "wait this pod is empty, and only", present, "of", pods, "pods have reported their state"
-        exit
+      if (can_yield && (incomplete || waited < yield_for)) verdict("yield newer data may exist on" outlived)
+      if (blank || incomplete) {
+        # Sentinels that have never seen the cluster know none of its replicas.
+        if (!has_old && !is_cache && mute != "") verdict("wait " lack ", and the cluster may not be new: no reply from the sentinels" mute)
+        if (!may_start) verdict("wait " lack ", and " awaiting(absentees))
+        if (best != me) verdict("yield " lack ", and there is data in " best)
+        if (damaged) verdict("wait " lack ", and no reachable pod has data")
+        if (blank) verdict("serve elected by the sentinels, and all " (present + 0) (missing ? " reachable" : "") " pods are empty")
       }
       # Silence may be a dead connection or an overloaded machine, so ask three times over new connections. A peer that a
       # sentinel still reaches is slow and not gone, and gets as long as one that is known to have newer data.
-      if (silent != "" && waited < (slow ? yield_for : 3)) { print "wait no reply yet from" silent ", which may have newer data"; exit }
-      print "serve elected by the sentinels, and " (outlived == "" ? "no reachable pod has newer data" : can_yield ? "no replica was promoted within " waited " s" : "no current replica can be promoted")
+      if (silent != "" && waited < (slow ? yield_for : 3)) verdict("wait no reply yet from" silent ", which may have newer data")
+      verdict("serve elected by the sentinels, and " (outlived == "" ? "no reachable pod has newer data" : can_yield ? "no replica was promoted within " waited " s" : "no current replica can be promoted"))
     }'
 }
 

@@ -127,6 +127,9 @@ name_of() {
 # is_spare NAME: succeeds if redis_names lists this node beyond the REPLICAS that are configured. A platform may redefine it.
 is_spare() { false; }
 
+# reload_credentials: takes a password that has changed while the server runs. A platform redefines it if its requests do not.
+reload_credentials() { :; }
+
 # hook_is_only_script: succeeds if the platform knows that the sentinels have no notification script of the user's.
 hook_is_only_script() { false; }
 

@@ -43,8 +43,10 @@ setting() { echo "$2"; }
 # The announced address may not lead back to this machine.
 ask_redis() { if [ "$1" != "$SELF" ]; then ask_node "$@"; else shift && ask_node "$host_address" "$@"; fi; }
 
-# A snapshot or an AOF that the server would not load is no data.
-has_data() { is_damaged || has_files "$data_persistence"; }
+# A snapshot or an AOF that the server would not load is no data. Nor is the empty AOF of a replica that has never synced.
+has_data() { is_damaged || { has_files "$data_persistence" && read_position && [ "$position_role" != empty ]; }; }
+
+reload_credentials() { load_conf "$CONF" && refresh_password self; }
 
 # Every replica that has replicated since its own start counts as newer, unless it is stale.
 seconds_away() { echo -3; }
@@ -140,6 +142,10 @@ prepare_start() {
     fail "not started, because the data files were replaced after this node stopped as master, and a resync from $role_master would" \
       'overwrite them. To restore a backup, stop the replicas and then the master, and put it on the master.' \
       "With or without that restore, delete $STATE_DIR/master-files to start this node as a replica."
+  [ "$role_verdict" != "follow $role_master" ] || prepare_resync "$role_master" "$sentinel_facts" ||
+    fail "cannot keep the data files in $DATA_DIR/superseded. Check the free space."
+  # The node may have to show its board while it resyncs.
+  update_board
   [ "$role_master" = "$role_configured" ] || set_directive replicaof "${role_master:+${role_master%:*} ${role_master##*:}}"
   touch "$STATE_DIR/started"
   rm -f "$STATE_DIR/master-files" "$STATE_DIR/saved-until"
@@ -174,8 +180,9 @@ report_unloadable_files() {
   try_loading "$(conversion_settings "$data_folder")" "appendonly $appendonly" 'auto-aof-rewrite-percentage 0'
   is_damaged || return 0
   log "ERROR: the data files cannot be loaded, so the replicas need not wait for this node: $data_damage"
-  role_board_shown_at=0
-  show_board damaged
+  board_shown_at=0
+  update_board
+  show_board_to_sentinels
   sleep 3
 }
 
@@ -200,13 +207,12 @@ if [ "$REPLY" != "$role_master" ] && [ -n "$role_master" ]; then
 elif [ "$REPLY" != "$role_master" ]; then
   log "WARNING: starting as a replica of $REPLY instead, because that replicaof line cannot be removed"
 fi
-temporary_priority=$(unsynced_priority)
-start_server "$CONF" "$@" ${temporary_priority:+--replica-priority "$temporary_priority"}
-[ -z "$temporary_priority" ] || restore_priority_after_sync "$temporary_priority" &
-while sleep_while_running 1; do true >"$STATE_DIR/alive"; done 2>/dev/null &
+withhold_priority
+start_server "$CONF" "$@" ${priority_original:+--replica-priority 0}
+[ -z "$priority_original" ] || restore_priority_after_sync &
 check_until_ok 3 access &
 check_until_ok 30 membership &
-case $role_verdict/$data_persistence in inherit\ * | follow\ */none) replace_absent_master "$role_master" & ;; esac
+case $role_verdict in inherit\ *) replace_absent_master "$role_master" & ;; esac
 await_exit_or_signal
 
 load_conf "$CONF"

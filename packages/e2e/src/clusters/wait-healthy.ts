@@ -52,6 +52,7 @@ export const waitUntilHealthy = async (
   cluster: Cluster,
   options: HealthOptions = {},
   everyMs: number = 50,
+  furtherProblems: () => Promise<readonly string[]> = async () => [],
 ): Promise<void> => {
   warnOfUnknownOptions('waitHealthy()', options, { hurry: true, timeoutMs: true, signal: true })
   const { timeoutMs = 30_000, hurry = false, signal } = options
@@ -68,6 +69,7 @@ export const waitUntilHealthy = async (
       async () => {
         const view = await observe(ask, everybody, cluster.masterName)
         problems = problemsOf(view)
+        if (problems.length === 0) problems = await furtherProblems()
         if (problems.length === 0) return true
         if (hurry) await goAt(tempoFor(view))
         return undefined

@@ -29,6 +29,7 @@ configMapGenerator:
   # No pod runs supervise*.sh.
   - name: redis-core-scripts
     files:
+      - scripts/core-copies.sh
       - scripts/core-data.sh
       - scripts/core-discovery.sh
       - scripts/core-clients.sh
@@ -36,6 +37,7 @@ configMapGenerator:
       - scripts/core-failover.sh
       - scripts/core-memory.sh
       - scripts/core-persistence.sh
+      - scripts/core-position.sh
       - scripts/core-process.sh
       - scripts/core-startup.sh
       - scripts/core-switchover.sh

@@ -175,9 +175,9 @@ export class ScriptedPod implements ClusterNode {
     return this.#exited
   }
 
-  /** What the pod has written down about itself: epoch, role, master. */
+  /** What the pod has written down about itself: its role and its position. */
   remembers(): string {
-    return readFileSync(join(this.#spec.folder, 'data/.switchmaster/last'), 'utf8').trim()
+    return readFileSync(join(this.#spec.folder, 'data/.switchmaster/alive'), 'utf8').trim()
   }
 
   /** Has a sentinel that does not run remember its master by another address, each as host and port. */

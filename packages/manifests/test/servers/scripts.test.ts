@@ -170,7 +170,7 @@ describe('the scripts of the manifests, on processes of this machine', () => {
     for (const replica of replicas) {
       const mark = replica.output().length
       replica.start()
-      await until(() => replica.output(mark).includes('is unreachable and may have the newest data') || undefined, {
+      await until(() => /WAITING: .*the newest data/.test(replica.output(mark)) || undefined, {
         timeoutMs: 20_000,
         what: `${replica.name} to wait for the master`,
         explain: () => replica.output(mark),
@@ -184,14 +184,12 @@ describe('the scripts of the manifests, on processes of this machine', () => {
   test('begin with the latest data when everything was killed and the sentinels have lost their volumes', async () => {
     const marks = new Map(cluster.sentinels.map((sentinel) => [sentinel, sentinel.output().length]))
     const latest = master.name
-    const [sentinel] = cluster.sentinels as [ScriptedPod]
-    const fields = (await sentinel.ask('SENTINEL', 'MASTER', 'mymaster')) as string[]
-    const epoch = fields[fields.indexOf('config-epoch') + 1]
+    const history = await master.info('master_replid')
     const masters = () => cluster.nodes.filter((node) => node.remembers().includes(' master '))
     // One that was master shortly before may remember that still.
-    await until(() => (master.remembers() === `${epoch} master -` && masters().length === 1) || undefined, {
+    await until(() => (master.remembers().includes(` master ${history} `) && masters().length === 1) || undefined, {
       timeoutMs: 30_000,
-      what: `${latest} alone to have written down that it is the master, at epoch ${epoch}`,
+      what: `${latest} alone to have written down that it is the master of ${history}`,
       explain: () => cluster.nodes.map((node) => `${node.name}: ${node.remembers()}`).join('\n'),
     })
     await Promise.all(cluster.pods.map((pod) => pod.kill()))

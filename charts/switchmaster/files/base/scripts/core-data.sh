@@ -3,14 +3,15 @@
 #
 # The state files are in STATE_DIR:
 #   synced    The node has held a complete dataset, as a master or after a finished sync.
-#   alive     This file is touched every second while the server runs, and in a pod only while it is a master or replicates.
+#   alive     The position of the data (core-position.sh), written every second while the server is a master or replicates.
 #   outlived  MASTER-ADDRESS: the node has seen this master fail, and has not replicated since.
-#   last      EPOCH ROLE MASTER-ADDRESS, written when one of them changes.
+#   removed   The pod was stopped by scaling down, and has not synced since. A master can accept writes without it meanwhile.
 #   loading   A server was started and has not finished loading the data.
 #   fenced    An operator has taken the node out of service.
 #   source    The file in which the server last kept its data (core-persistence.sh).
 
 . "$SCRIPTS/core-persistence.sh"
+. "$SCRIPTS/core-position.sh"
 
 # The process of the offline server.
 offline_pid=''
@@ -44,10 +45,6 @@ data_state() {
     echo data
   fi
 }
-
-# board_state: prints what a waiting node tells the others that it has. Without persistence, a file is only left over from a full
-# resync, and would bring deleted keys back.
-board_state() { if [ "$data_persistence" = none ]; then echo blank; else data_state; fi; }
 
 last_alive() {
   if [ -f "$STATE_DIR/alive" ]; then date -r "$STATE_DIR/alive" +%s; else echo 0; fi

@@ -37,6 +37,5 @@ while server_is_running; do
   forbid_promotion_if_stale
   [ -n "$monitor_eligible" ] || allow_promotion_if_synced
   record_synced
-  record_role_and_epoch
   is_starting || repair_role
 done

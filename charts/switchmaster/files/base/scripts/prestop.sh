@@ -15,5 +15,6 @@ if [ "$output" != - ] && (: >>"$output") 2>/dev/null; then exec >>"$output" 2>&1
 # The pod has a minute (terminationGracePeriodSeconds). After a failed switchover, it needs up to 20 seconds to hand over the last
 # writes and to shut Redis down (shutdown-timeout).
 prepare_shutdown 35
+! is_spare "$SELF" || : >"$STATE_DIR/removed"
 track_source_before_stop
 exit 0

@@ -32,9 +32,6 @@ monitor_eligible=''         # Set while this pod may be promoted.
 monitor_sync_goal=''        # The master's offset that this replica must reach for that, and 0 once it has.
 monitor_sync_replid=''      # The replication id to which that offset belongs.
 monitor_incomplete=''       # Set until the AOF of a full resync is written.
-monitor_last_role=''        # ROLE MASTER-ADDRESS at the previous poll.
-monitor_last_record=''      # The content of the state file "last".
-monitor_epoch_due=0         # When to ask for the epoch again.
 monitor_named_epoch=''      # The epoch at which the sentinels reported this pod as master.
 monitor_replica_count=0     # node_replica_count at the previous poll.
 monitor_replica_left_at=0   # When that number last fell.
@@ -159,32 +156,12 @@ record_synced() {
   write_state synced "from ${node_master:-itself}"
 }
 
-# record_role_and_epoch: writes the state file "last". It asks again some seconds after a change, because the sentinels raise the epoch
-# shortly after a promotion, and then once a minute.
-record_role_and_epoch() {
-  local role_now epoch
-  has_current_data || return 0
-  role_now="$node_role ${node_master:--}"
-  if [ "$role_now" != "$monitor_last_role" ]; then
-    monitor_last_role=$role_now
-    monitor_epoch_due=$((monitor_now + 6))
-  elif [ "$monitor_now" -ge "$monitor_epoch_due" ]; then
-    monitor_epoch_due=$((monitor_now + 60))
-  else
-    return
-  fi
-  epoch=$(gather sentinels | awk '$3 == "names" { heard = 1; if ($5 > epoch) epoch = $5 } END { if (heard) print epoch + 0 }')
-  # If no sentinel replies, the record stays as it is.
-  [ -n "$epoch" ] || return 0
-  [ "$epoch $role_now" = "$monitor_last_record" ] || write_state last "$epoch $role_now"
-  monitor_last_record="$epoch $role_now"
-}
-
 # --- Eligibility for promotion ---
 
 allow_promotion_if_synced() {
   has_caught_up || return 0
   monitor_eligible=yes
+  rm -f "$STATE_DIR/removed"
   if [ "$node_priority" != 100 ]; then
     # The next poll tries again.
     set_priority "$SELF" 100 || { monitor_eligible='' && return; }
@@ -333,14 +310,14 @@ repair_role() {
     [ "$monitor_fault_seconds" -ge "$MAX_SILENCE_SECONDS" ] || return 0
     write_state outlived "$named"
     restart_server "the replication link has been down for $node_down_for s, and the master does not reply"
-  elif [ "$node_down_for" -lt 0 ] && [ -n "$node_has_keys" ] && ! node_replies "$named"; then
-    # This pod is not eligible for promotion, but may hold the last copy. It waits for its master here, and the state file
-    # keeps it from waiting again after the restart.
+  elif [ "$node_down_for" -lt 0 ] && ! node_replies "$named"; then
+    # This pod is not eligible for promotion, and the others can compare its copy only on its board. It waits for its master here,
+    # and the state file keeps it from waiting again after the restart.
     track_fault orphaned
     [ "$monitor_fault_seconds" -lt "$(setting await-seconds 60)" ] || {
       write_state outlived "$named"
       # Its keys are from its files, even if the pod died before it could record their first sync.
-      [ -f "$STATE_DIR/synced" ] || write_state synced 'from its files'
+      [ -z "$node_has_keys" ] || [ -f "$STATE_DIR/synced" ] || write_state synced 'from its files'
       restart_server "the master has not replied for $monitor_fault_seconds s, and this replica has never synced with it"
     }
   else
@@ -404,7 +381,6 @@ apply_scale() {
 # --- Between polls ---
 
 await_next_poll() {
-  ! has_current_data || : >"$STATE_DIR/alive"
   if is_starting || awaits_replicas; then
     sleep 0.3
   elif [ "$node_role" = master ] && lost_replica_recently; then
@@ -427,8 +403,7 @@ awaits_replicas() { [ "$node_role" = master ] && [ "$monitor_polls" -lt 20 ] && 
 
 # is_steady: succeeds if nothing is in progress or awaited.
 is_steady() {
-  [ -n "$monitor_discovered" ] && [ -f "$STATE_DIR/synced" ] && [ -z "$monitor_fault" ] && [ "$monitor_epoch_due" -gt $((monitor_now + 6)) ] &&
-    { [ "$node_link" = up ] || is_undisputed_master; }
+  [ -n "$monitor_discovered" ] && [ -f "$STATE_DIR/synced" ] && [ -z "$monitor_fault" ] && { [ "$node_link" = up ] || is_undisputed_master; }
 }
 
 # await_change SECONDS: returns early if something differs from the last poll. A poll takes a dozen processes, which cost more than an
@@ -451,7 +426,6 @@ read_while_unchanged() {
   local seconds=0 steady_at=''
   while read_replication && [ "${REPLY% *}" = "$node_role $node_link $node_replica_count $node_replid" ]; do
     steady_at=${REPLY##* }
-    ! has_current_data || : >"$STATE_DIR/alive"
     # The file is overwritten in place, so that the probe never finds it empty.
     echo "$monitor_readiness" 1<>"$RUN_DIR/state"
     seconds=$((seconds + 1))

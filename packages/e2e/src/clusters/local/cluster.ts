@@ -11,6 +11,7 @@ import { LocalNetwork } from './network/local-network.js'
 import type { FaultyNetwork } from './network/network.js'
 import type { Recorder } from './recorder.js'
 import type { LocalNode, LocalServer } from './server-process.js'
+import { withheldReplicas } from './withheld.js'
 
 /** What a cluster of processes is put together from. */
 export interface LocalParts {
@@ -185,7 +186,7 @@ export class LocalCluster extends SentinelCluster<LocalNode> implements NetworkF
   }
 
   async waitHealthy(options: HealthOptions = {}): Promise<void> {
-    await waitUntilHealthy(this, options, this.#parts.healthPollMs)
+    await waitUntilHealthy(this, options, this.#parts.healthPollMs, () => withheldReplicas(this, this.#parts.folder))
     const { timeoutMs, signal } = options
     await this.findMaster({ ...(timeoutMs !== undefined && { timeoutMs }), ...(signal && { signal }) })
   }

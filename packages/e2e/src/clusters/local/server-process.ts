@@ -304,7 +304,9 @@ export class ServerProcess implements LocalNode {
     const serverArgs = [this.#path('redis.conf'), ...(this.kind === 'sentinel' ? ['--sentinel'] : [])]
     const script = supervisor ? [supervisor] : listener && [listener, redisServer]
     const [program, args] = script ? ['sh', [...script, ...serverArgs]] : [redisServer, serverArgs]
-    const env = mergeEnv(process.env, this.#spec.env)
+    // The sentinels of a new cluster start after its master, which would otherwise wait for them.
+    const firstStart = supervisor && !this.#latest ? { SWITCHMASTER_NEW_CLUSTER: 'true' } : undefined
+    const env = mergeEnv(process.env, this.#spec.env, firstStart)
     // A session of its own, so that Ctrl-C in a terminal reaches the test run and not its servers.
     const child = spawn(program, args, { cwd: folder, env, stdio: ['ignore', output, output], detached: true })
     closeSync(output)

@@ -7,7 +7,7 @@
 . "$SCRIPTS/etc-hosts.sh"
 . "$SCRIPTS/placement.sh"
 
-# The process of the board, and whether it holds this pod's state.
+# The process of the board, and the logged reason that it holds.
 board_pid='' board_written=''
 # The latest verdict of decide (core-startup.sh).
 bootstrap_verdict=''
@@ -94,8 +94,7 @@ why_address_is_outdated() {
 # --- The board ---
 # The board is a second, empty Redis server, on which a pod that must not listen yet shows what data it has. Sentinels without state
 # read the boards to choose a master. It has its own port, because any server on the real port would be taken for the master, and an
-# empty master wipes its replicas. Its fact is:
-#   board NAME ADDRESS silent | data|incomplete|damaged|blank EPOCH ROLE LAST-ALIVE MASTER-ADDRESS
+# empty master wipes its replicas. core-copies.sh describes its fact.
 
 start_board() {
   local folder secret
@@ -116,26 +115,16 @@ start_board() {
   board_pid=$!
 }
 
-# show_board: starts the board and copies the pod's recorded state to it, unless that is done.
+# show_board: also shows why the pod waits, for status.sh.
+# shellcheck disable=SC2154 # core.sh declares last_logged
 show_board() {
   start_board
-  [ -z "$board_written" ] || return 0
-  [ "$(ask_node "127.0.0.1:$(board_port_of "$SELF")" SET board "$(board_text)")" != OK ] || board_written=yes
+  show_board_to_sentinels
+  [ "$board_written" != "$last_logged" ] || return 0
+  [ "$(ask_node "127.0.0.1:$(board_port_of "$SELF")" MSET board "$board_text" reason "$last_logged")" != OK ] || board_written=$last_logged
 }
 
-board_text() {
-  local last state
-  state=$(board_state)
-  if [ "$state" != blank ]; then
-    last='0 slave -'
-    [ ! -f "$STATE_DIR/last" ] || last=$(cat "$STATE_DIR/last")
-    # shellcheck disable=SC2086 # three words
-    set -- $last
-    echo "$state $1 $2 $(last_alive) $3"
-  else
-    echo 'blank 0 slave 0 -'
-  fi
-}
+role_of_complete_copy() { if [ -f "$STATE_DIR/removed" ]; then echo incomplete; else echo data; fi; }
 
 stop_board() {
   [ -n "$board_pid" ] || return 0
@@ -148,7 +137,7 @@ stop_board() {
 # gather_boards: is the group "boards" of gather.
 gather_boards() {
   local name
-  for name in $(redis_names); do is_spare "$name" || start_request board_fact "$name"; done
+  for name in $(redis_names); do { [ -n "${WITHOUT_SPARES:-}" ] && is_spare "$name"; } || start_request board_fact "$name"; done
 }
 
 board_fact() {
@@ -166,11 +155,12 @@ board_fact() {
 # because a replica is master a second before the sentinels report it. A pod with data starts only with proven credentials. An empty
 # one cannot be promoted, and becomes master only on the replies of its peers.
 update_verdict() {
-  local sentinel_facts reason
+  local reason named
   sentinel_facts=$(gather sentinels)
   bootstrap_verdict=$(verdict_of "$sentinel_facts")
   case $bootstrap_verdict in peers\ *) ;; *) return 0 ;; esac
-  update_trial "$(peer_facts "$sentinel_facts" "${1:-}")"
+  named=${bootstrap_verdict#* } && named=${named%% *}
+  update_trial "$(peer_facts "$sentinel_facts" "${1:-}"; [ -n "$(name_of "$named")" ] || ! node_replies "$named" || echo "replies $named")"
   bootstrap_verdict=$(verdict_of "$sentinel_facts
 $trial_facts")
   case $bootstrap_verdict in

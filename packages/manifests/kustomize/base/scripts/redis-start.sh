@@ -19,6 +19,7 @@ prepare_data() {
   (umask 077 && settings >"$RUN_DIR/settings.conf") || exit_with_error "cannot write to $RUN_DIR."
   convert_persistence "$RUN_DIR/settings.conf" || is_damaged || exit_with_error 'the server would start without its newest data.'
   check_for_damage settings
+  update_board
   start_data_prepared=yes
 }
 
@@ -32,20 +33,20 @@ report_waiting() {
 run_as() {
   local priority server_conf
   ! is_damaged || set_damaged_files_aside
-  priority=0
   if [ -z "$1" ]; then
     # A master's dataset is complete by definition, so the pod may be master again.
     write_state synced "as master"
     priority=100
-  elif ! has_data; then
-    rm -f "$STATE_DIR/synced"
   elif [ "${bootstrap_verdict%% *}" = inherit ]; then
-    # It ranks behind replicas that are in sync, and further behind the longer it has been without a master.
-    priority=$((101 + $(date +%s) - startup_away_since))
+    # It ranks behind replicas that are in sync.
+    priority=101
   else
-    # Its master is back, or another one will be promoted, so the record of a failed master no longer applies.
+    priority=0
+    prepare_resync "$1" "$sentinel_facts" || exit_with_error "cannot keep the data files in $DATA_DIR/superseded. Check the free space."
+    # Its master is back, so the record of a failed master no longer applies.
     rm -f "$STATE_DIR/outlived"
   fi
+  [ -z "$1" ] || has_data || rm -f "$STATE_DIR/synced"
   umask 077
   remember_credentials
   server_conf=$RUN_DIR/redis.conf

@@ -91,7 +91,7 @@ while :; do
   waited=$(($(date +%s) - begun))
   survey_pods
   verdict=$({
-    echo "limits $SENTINELS $REPLICAS $waited $await_seconds $((2 * await_seconds))"
+    echo "limits $SENTINELS $REPLICAS $waited $await_seconds $(wait_is_final)"
     echo "$trial_facts"
   } | choose_first_master)
   action=${verdict%% *}

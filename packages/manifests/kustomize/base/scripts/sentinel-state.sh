@@ -1,6 +1,6 @@
 # shellcheck shell=sh
 # What a sentinel knows: its first master, its configuration, and the repair of what it has got wrong.
-# Needs core-discovery.sh, which describes the facts, and redis-conf.sh.
+# Needs core-discovery.sh, which describes the facts, core-copies.sh and redis-conf.sh.
 
 # The other master that the sentinels reported at the last restart_if_outvoted.
 sentinel_outvoted_by=''
@@ -10,65 +10,54 @@ sentinel_forget_turn=''
 # --- The first master ---
 
 # choose_first_master: decides which master a sentinel without state monitors, in a new cluster or after all state was lost. It reads
-#   limits SENTINELS REDIS-PODS SECONDS-WAITED SECONDS-TO-AWAIT-ABSENT-EMPTY-PODS SECONDS-TO-AWAIT-ABSENT-PODS
+#   limits SENTINELS REDIS-PODS SECONDS-WAITED SECONDS-TO-AWAIT [final]   as in self_facts (core-startup.sh)
 # and then the facts, and prints one verdict:
 #   watch ADDRESS REASON    Everybody agrees on this master, or a majority of the redis pods does.
 #   choose ADDRESS REASON   This is the best candidate. The caller acts on it when it comes twice in a row.
 #   wait REASON
 # The same facts must give every sentinel the same verdict: two that start with different masters at epoch 0 would never agree.
 choose_first_master() {
-  awk '
-    # The setting may lag behind the StatefulSet. A spare pod can prove that there is data, but not that there is none.
-    function counts(name) { sub(/.*-/, "", name); return name + 0 < pods }
-    function heard(name) { if (counts(name) && !(name in answered)) { answered[name] = 1; seen++ } }
+  awk "$COPIES"'
+    function verdict(text) { print text; exit }
     { kind = $1; name = $2; state = kind == "sentinel" ? $3 : $4; address = kind == "sentinel" ? $4 : $3 }
-    kind == "limits" { pods = $3; waited = $4; await_empty = $5; await_data = $6 }
+    kind == "limits" { sentinels = $2; pods = $3; waited = $4; await_for = $5; wait_is_final = $6 == "final" }
     kind == "sentinel" && name == "joined" && state != "names" { sub(/^sentinel joined /, ""); join_failure = $0 }
     kind == "sentinel" && state == "names" {
-      its_epoch = $5 + 0
-      if (known == "" || its_epoch > epoch) { known = address; epoch = its_epoch }
+      answers += name == "joined" ? sentinels : 1
+      if (known == "" || $5 + 0 > epoch) { known = address; epoch = $5 + 0 }
     }
-    kind == "redis" && name == "redis-0" { first = address }
-    kind == "board" && name == "redis-0" { first = address }
+    kind == "redis" || kind == "board" { address_of[name] = address; name_at[address] = name }
     kind == "redis" && state == "serves" {
-      heard(name)
       role = $5; keys = $6; its_master = $9
+      add_copy(name, keys > 0 ? "running" : "blank")
       claim = role == "master" ? address : its_master
       votes[claim]++
       if (role == "master" && running == "") running = address
-      if (keys > 0) { data++; claims[claim]++ }
+      if (keys > 0) claims[claim]++
     }
-    kind == "board" && state != "silent" {
-      heard(name)
-      if (state != "blank") {
-        its_epoch = $5; role = $6; last_alive = $7
-        data++
-        # Complete files win, then the later epoch, then the master, then the pod that was alive last, then the lower name.
-        rank = sprintf("%d %012d %d %012d", state == "data", its_epoch, role == "master", last_alive)
-        if (best == "" || rank > best_rank || (rank == best_rank && name < best)) { best = name; best_rank = rank; best_address = address }
-      }
-    }
+    kind == "board" { add_board() }
     END {
-      majority = int(pods / 2) + 1
-      if (known != "") { print "watch", known, "reported by another sentinel at epoch", epoch; exit }
-      if (join_failure != "") { print "wait the cluster to join has not reported a master (" join_failure "): check the setting join"; exit }
-      for (claim in votes) if (votes[claim] >= majority) { print "watch", claim, "reported by", votes[claim], "of", pods, "redis pods"; exit }
-      complete = seen >= pods
-      if (!data) {
-        # The first pod would be a second master beside one that runs.
-        if (running != "" && (complete || (seen >= majority && waited >= await_empty))) print "choose", running, "which runs as master; all pods that replied are empty"
-        else if (complete) print "watch", first, "the first of", pods, "empty pods"
-        else if (seen >= majority && waited >= await_empty) print "watch", first, "the first;", seen, "of", pods, "pods replied, all empty"
-        else print "wait", seen + 0, "of", pods, "redis pods have reported their state"
-        exit
+      # The setting may lag behind the StatefulSet. A spare pod can prove that there is data, but not that there is none.
+      for (i = 0; i < pods; i++) if (("redis-" i) in copy) seen++; else { missing++; absentees = absentees " redis-" i }
+      best = best_copy()
+      # An empty master decides for itself whom it waits for, and a running pod has already decided.
+      is_safe = grade(best) ? copy[best] == "running" || has_durable_writes(best, missing) : missing <= 1
+      if (known != "") {
+        # A single sentinel may have missed a failover, and its master would start with outdated data.
+        is_outdated = known in name_at && name_at[known] in copy && copy[name_at[known]] == "data" && is_ahead(best, name_at[known])
+        if (answers > sentinels / 2 || known in votes || (is_safe && !is_outdated) || (wait_is_final && waited >= await_for))
+          verdict(sprintf("watch %s reported by another sentinel at epoch %.0f", known, epoch))
+        verdict("wait only a minority of the sentinels reports " known " as master, and " (is_safe ? best " has newer data. Run recover" : awaiting(absentees)))
       }
-      if (!complete && (seen < majority || waited < await_data)) {
-        print "wait the pods have data, but no sentinel knows the master;", seen + 0, "of", pods, "redis pods have reported their state"
-        exit
-      }
+      if (join_failure != "") verdict("wait the cluster to join has not reported a master (" join_failure "): check the setting join")
+      for (claim in votes) if (votes[claim] > pods / 2) verdict("watch " claim " reported by " votes[claim] " of " pods " redis pods")
+      if (missing && !(seen > pods / 2 && waited >= (grade(best) ? 2 : 1) * await_for && (is_safe || wait_is_final)))
+        verdict("wait no sentinel knows the master, and these pods have not reported their state:" absentees)
+      # The first pod would be a second master beside one that runs.
+      if (!grade(best) && running != "") verdict("choose " running " which runs as master; all pods that replied are empty")
+      if (!grade(best)) verdict("watch " address_of["redis-0"] " the first" (missing ? "; " seen " of " pods " pods replied, all empty" : " of " pods " empty pods"))
       for (claim in claims) if (claims[claim] > most || (claims[claim] == most && claim < claimed)) { most = claims[claim]; claimed = claim }
-      if (claimed != "") print "choose", claimed, "which the running pods use as master"
-      else print "choose", best_address, "(" best "), which has the newest data"
+      verdict("choose " (claimed != "" ? claimed " which the running pods use as master" : address_of[best] " (" best "), which has the newest data"))
     }'
 }
 
@@ -163,17 +152,17 @@ uses_hostnames() { [ "$ANNOUNCE" = hostnames ] || [ -n "$(setting join '')" ] ||
 is_hostname() { case $1 in *:*) false ;; *[!0-9.]*) ;; *) false ;; esac; }
 
 # known_replicas MASTER-ADDRESS STATE-FILE: a sentinel learns of replicas only from the master. If the master dies before it replies,
-# these lines are the only candidates for promotion.
+# these lines are the only candidates for promotion. A pod that the sentinel has forgotten stays forgotten, because its volume is outdated.
 known_replicas() {
-  local i
-  {
-    i=0
-    while [ "$i" -lt "$REPLICAS" ]; do
-      echo "sentinel known-replica $MASTER_NAME $(host_and_port "$(address_of "redis-$i")")"
-      i=$((i + 1))
+  local name
+  if [ -f "$2" ]; then
+    awk -v name="$MASTER_NAME" '$1 == "sentinel" && $2 ~ /^(monitor|known-replica)$/ && $3 == name { print $1, "known-replica", $3, $4, $5 }' "$2" |
+      drop_unreachable_names "$1"
+  else
+    for name in $(redis_names); do
+      is_spare "$name" || echo "sentinel known-replica $MASTER_NAME $(host_and_port "$(address_of "$name")")"
     done
-    [ ! -f "$2" ] || grep "^sentinel known-replica $MASTER_NAME " "$2" | drop_unreachable_names "$1"
-  } | awk -v master="$1" '$4 ":" $5 != master && !seen[$4 ":" $5]++'
+  fi | awk -v master="$1" '$4 ":" $5 != master && !seen[$4 ":" $5]++'
 }
 
 # drop_unreachable_names MASTER-ADDRESS: filters known-replica lines. A sentinel exits at a name that does not resolve, such as that of
@@ -181,7 +170,7 @@ known_replicas() {
 drop_unreachable_names() {
   local sentinel known_replica group host port
   while read -r sentinel known_replica group host port; do
-    ! is_hostname "$host" || { uses_hostnames "$1" && node_replies "$host:$port"; } || continue
+    ! is_hostname "$host" || [ -n "$(name_of "$host:$port")" ] || { uses_hostnames "$1" && node_replies "$host:$port"; } || continue
     echo "$sentinel $known_replica $group $host $port"
   done
 }

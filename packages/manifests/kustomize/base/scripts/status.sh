@@ -28,6 +28,7 @@ print_status() {
     service_problems "$reports"
     master_problems
     echo "$reports" | pod_problems
+    echo "$reports" | waiting_pods
     printf '%s\n' "$reports" "$details" | failover_problems
     file_problems "$progress"
     [ -n "$(pick_sentinel)" ] || echo 'no sentinel can run a failover (no quorum, or TILT mode)'
@@ -144,6 +145,15 @@ pod_problems() {
       else if (address != named && is_other(its_master)) print name, "replicates from", its_master, "instead of the master"
     }
     END { if (strangers != "") print self, "is refused by" strangers ": the pods use different passwords or certificates" }'
+}
+
+# waiting_pods: reads the facts, and prints why each redis pod without a server has not started one. Its board tells (bootstrap.sh).
+waiting_pods() {
+  local kind name state _
+  while read -r kind name _ state _; do
+    case $kind/$state in redis/absent | redis/silent) ;; *) continue ;; esac
+    ask_node "$(host_of "$name"):$(board_port_of "$name")" GET reason </dev/null | sed -n "s/^WAITING: /$name is waiting: /p" &
+  done | sort
 }
 
 # --- Recreated Services ---

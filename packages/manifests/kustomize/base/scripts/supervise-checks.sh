@@ -14,9 +14,9 @@ access_problem() {
 membership_problem() {
   discover_nodes
   if [ -z "$(named_master)" ]; then
-    echo "no majority of the sentinels reports $MASTER_NAME. Check REDIS_SENTINELS and REDIS_SENTINEL_*:$NEWLINE$cluster_facts"
+    echo "no majority of the sentinels reports $MASTER_NAME. Check REDIS_SENTINELS and REDIS_SENTINEL_*:$NEWLINE$sentinel_facts"
   elif [ -z "$cluster_lists_self" ]; then
-    echo "no sentinel lists $SELF under $MASTER_NAME. Check SWITCHMASTER_ADDRESS and REDIS_SENTINEL_MASTER_NAME:$NEWLINE$cluster_facts"
+    echo "no sentinel lists $SELF under $MASTER_NAME. Check SWITCHMASTER_ADDRESS and REDIS_SENTINEL_MASTER_NAME:$NEWLINE$sentinel_facts"
   fi
 }
 
@@ -25,7 +25,7 @@ membership_problem() {
 check_until_ok() {
   local seconds="$1" problem has_warned=''
   while sleep_while_running "$seconds"; do
-    load_conf "$CONF" && refresh_password self
+    reload_credentials
     problem=$("$2_problem")
     [ -n "$problem" ] || { [ -z "$has_warned" ] || log "the $2 check now passes"; return; }
     kill -0 "$server_pid" 2>/dev/null || return 0

@@ -2,19 +2,17 @@
 # How the supervisor finds the role of a starting node. It applies decide (core-startup.sh) only to a cluster that it can read and that
 # the node belongs to. Any other node starts as its file says, as it would without the supervisor.
 
-# The addresses of the data nodes, whether a sentinel lists this node, and the sentinels' latest facts.
-cluster_nodes='' cluster_lists_self='' cluster_facts=''
+# The addresses of the data nodes, and whether a sentinel lists this node.
+cluster_nodes='' cluster_lists_self=''
 # The master in the configuration file, and the one that the server starts with. Each is empty for a master.
 role_configured='' role_master=''
 # The latest verdict of decide, or "configured REASON" if the file's role applies.
 role_verdict=''
-# When this node last showed its board.
-role_board_shown_at=0
 
-# discover_nodes: asks the sentinels, and sets the cluster_ variables.
+# discover_nodes: asks the sentinels, and sets sentinel_facts and the cluster_ variables.
 discover_nodes() {
-  cluster_facts=$(gather sentinels)
-  cluster_nodes=$(echo "$cluster_facts" | awk '
+  sentinel_facts=$(gather sentinels)
+  cluster_nodes=$(echo "$sentinel_facts" | awk '
     { address = $1 == "replica" ? $2 : $3 == "names" ? $4 : "" }
     address != "" && !seen[address]++ { printf " %s", address }')
   case "$cluster_nodes " in *" $SELF "*) cluster_lists_self=yes ;; *) cluster_lists_self='' cluster_nodes="$cluster_nodes $SELF" ;; esac
@@ -23,41 +21,13 @@ discover_nodes() {
   REPLICAS=$#
 }
 
-# --- The board ---
-# A node that waits must not listen, yet the others need to know what it has, or they would wait for each other. It has no second port,
-# as a pod does. So it names a connection to each sentinel, which changes no setting and ends by itself.
-
-# show_board STATE: shows it for about five seconds.
-show_board() {
-  local sentinel
-  [ "$(date +%s)" -ge $((role_board_shown_at + 2)) ] || return 0
-  role_board_shown_at=$(date +%s)
-  for sentinel in $(sentinel_names); do
-    (ASK_TIMEOUT=5 ask_sentinel "$sentinel" -r 2 -i 5 CLIENT SETNAME "switchmaster-waiting,$SELF,$1" >/dev/null &)
-  done
-}
-
-# gather_boards: is the group "boards" of gather.
-gather_boards() {
-  local sentinel
-  for sentinel in $(echo "$cluster_facts" | awk '$3 == "names" { print $2 }'); do start_request board_facts "$sentinel"; done
-}
-
-board_facts() {
-  ask_sentinel "$1" CLIENT LIST | awk -v nodes="$cluster_nodes " '
-    match($0, / name=switchmaster-waiting,[^ ]*/) {
-      split(substr($0, RSTART, RLENGTH), word, ",")
-      if (index(nodes, " " word[2] " ")) print "board", word[2], word[2], word[3]
-    }'
-}
-
 # --- The verdict ---
 
 is_new_node() { [ ! -f "$STATE_DIR/started" ] && ! has_data; }
 
 # sentinel_refusal: succeeds, and prints a reply, if so many sentinels reject the credentials or the name that no majority is left.
 sentinel_refusal() {
-  echo "$cluster_facts" | awk -v spare="$((SENTINELS - $(majority)))" -v name="$MASTER_NAME" '
+  echo "$sentinel_facts" | awk -v spare="$((SENTINELS - $(majority)))" -v name="$MASTER_NAME" '
     / unknowing$| refuses .*(AUTH|NOPERM|WRONGPASS|DENIED)/ { sub(/unknowing$/, "does not know " name); reply = $0; count++ }
     END { print reply; exit count <= spare + 0 }'
 }
@@ -68,14 +38,14 @@ may_join() {
   is_new_node || return 1
   # The shipped services name the first master in MASTER, which may be a replica by now. Any other source is the operator's choice.
   [ -z "$role_configured" ] || [ -n "${MASTER:-}" ] || ! node_replies "$role_configured" || return 1
-  [ -n "${REDIS_SENTINEL_MASTER_NAME:-}" ] || ! ask_sentinel "$(echo "$cluster_facts" | awk '$3 == "names" { print $2; exit }')" INFO sentinel | grep -q '^master1:'
+  [ -n "${REDIS_SENTINEL_MASTER_NAME:-}" ] || ! ask_sentinel "$(echo "$sentinel_facts" | awk '$3 == "names" { print $2; exit }')" INFO sentinel | grep -q '^master1:'
 }
 
 # update_verdict: sets role_verdict.
 update_verdict() {
   local named refusal
   discover_nodes
-  role_verdict=$(verdict_of "$cluster_facts")
+  role_verdict=$(verdict_of "$sentinel_facts")
   named=${role_verdict#* } && named=${named%% *}
   case $role_verdict in
     board\ *)
@@ -83,10 +53,11 @@ update_verdict() {
       if refusal=$(sentinel_refusal) && { [ -n "$role_configured" ] || [ "$data_persistence" = none ] || has_data || is_new_node; }; then
         log "WARNING: $refusal. Check REDIS_SENTINEL_MASTER_NAME, REDIS_SENTINEL_USERNAME and REDIS_SENTINEL_PASSWORD"
         role_verdict='configured the sentinels cannot be asked'
-      elif is_new_node; then
+      elif is_new_node && { [ "${SWITCHMASTER_NEW_CLUSTER:-}" = true ] || [ "$data_persistence" = none ]; }; then
         role_verdict='configured this is the first start'
       elif [ -n "$role_configured" ] && node_replies "$role_configured"; then
-        role_verdict="configured its master replies, although ${role_verdict#board }"
+        log_once "following the configured master, which replies, although ${role_verdict#board }"
+        role_verdict="follow $role_configured"
       fi
       ;;
     peers\ *)
@@ -109,24 +80,15 @@ update_verdict() {
 ask_peers() {
   local facts refusal
   refresh_password peers
-  facts=$(gather 'peers boards' | uniq)
+  facts=$(gather 'peers named_connections' | uniq)
   if refusal=$(echo "$facts" | grep -m 1 ' refuses ') && { [ "$1" != "$SELF" ] || has_data; }; then
     log_once "WARNING: cannot compare this node's data, because ${refusal#redis * }. Check REDIS_USERNAME and REDIS_PASSWORD"
     [ "$1" = "$SELF" ] || { role_verdict="follow $1" && return; }
     facts=$(echo "$facts" | sed 's/ refuses .*/ absent/')
   fi
-  role_verdict=$(verdict_of "$(printf '%s\n' "${cluster_lists_self:+promotable}" "$cluster_facts" 'asked peers' "$facts")" |
+  role_verdict=$(verdict_of "$(printf '%s\n' "$sentinel_facts" 'asked peers' "$facts")" |
     sed 's/ pod\(s\{0,1\}[ ,:]\)/ node\1/g; s/ pod$/ node/')
   case $role_verdict in serve\ *) may_request_failover || role_verdict='wait the failover that this node requested has not finished' ;; esac
-}
-
-# has_waited_enough START-TIME: a former master waits without a limit if it would contradict the sentinels, or empty the replicas.
-has_waited_enough() {
-  case $role_verdict in
-    board\ *) [ "$(date +%s)" -ge $(($1 + startup_await_seconds + 3)) ] && { [ -n "$role_configured" ] || has_data; } ;;
-    defer\ *) false ;;
-    *) [ "$(date +%s)" -ge $((startup_named_since + startup_await_seconds + 3)) ] && [ -n "$role_configured" ] ;;
-  esac
 }
 
 # check_resync_is_possible: a server that does not find its data starts empty, and overwrites the files. It may only follow a live master.
@@ -140,11 +102,10 @@ check_resync_is_possible() {
 
 # choose_role: waits until the server may listen, and sets role_master.
 choose_role() {
-  local began
   configured_master
   role_configured=$REPLY role_master=$REPLY
   reset_startup_timers
-  began=$startup_named_since
+  update_board
   while :; do
     update_verdict
     # A failover may have begun between the replies.
@@ -156,15 +117,11 @@ choose_role() {
       configured\ *) log "starting as configured: ${role_verdict#* }" && return ;;
       yield\ *) request_failover "${role_verdict#* }" ;;
       *)
-        if has_waited_enough "$began"; then
-          log "WARNING: starting as configured after $startup_await_seconds s, although ${role_verdict#* }"
-          return
-        fi
         log_once "WAITING: ${role_verdict#* }"
         case $role_verdict in board\ *) startup_named_since=$(date +%s) ;; esac
         ;;
     esac
-    show_board "$(board_state)"
+    show_board_to_sentinels
     await_next_verdict
   done
 }

@@ -1,3 +1,5 @@
+import { existsSync } from 'node:fs'
+import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { until } from '../../../../e2e/src/base/wait.js'
 import type { ClusterNode } from '../../../../e2e/src/clusters/cluster.js'
@@ -36,9 +38,6 @@ const fieldOf = (reply: unknown, name: string): string | undefined => {
   const fields = reply as string[]
   return fields[fields.indexOf(name) + 1]
 }
-
-/** The supervisor adds this to a replica's priority until it has synced. */
-export const UNSYNCED_BASE = 1_900_000_000
 
 /** A cluster as its operator sees it. Subclasses run the servers on hosts or as pods. */
 export abstract class Deployment<Node extends ClusterNode = ClusterNode> implements AsyncDisposable {
@@ -148,7 +147,7 @@ export abstract class Deployment<Node extends ClusterNode = ClusterNode> impleme
         if (!isLinked || info.master_replid !== history || Number(info.master_repl_offset) < Number(offset))
           throw new Error(`${node.name} is not in sync with ${master.name}.`)
         // The supervisor's start ends with this step, a moment after the sync.
-        if (Number(info.slave_priority) > UNSYNCED_BASE)
+        if (existsSync(join(this.dataOf(node), '.switchmaster/unsynced')))
           throw new Error(`${node.name} still has its temporary priority.`)
         if (node !== rewriting && (info.aof_rewrite_in_progress !== '0' || info.aof_rewrite_scheduled !== '0'))
           throw new Error(`${node.name} is rewriting its AOF.`)

@@ -11,7 +11,7 @@ import type { ServerProcess } from '../../../../e2e/src/clusters/local/server-pr
 import { beginActivity, FILLER } from '../../../../e2e/src/clusters/local/slow-data.js'
 import { startWithSettings } from '../../../../e2e/src/clusters/local/start.js'
 import { BATCH_SIZE } from './compare.js'
-import { type Deployment, REPLY_TIMEOUT_MS, UNSYNCED_BASE } from './deployment.js'
+import { type Deployment, REPLY_TIMEOUT_MS } from './deployment.js'
 import { cli, type Disk, dumpOf, edit, eraseDisk, moveDataAway, moveToSmallDisk, temporaryFilesOf } from './files.js'
 import type { Hosts } from './hosts.js'
 import { Pods } from './pods.js'
@@ -201,16 +201,13 @@ export const forceFullResync = async (cluster: Deployment, master: ClusterNode):
   await cluster.until('the full resync to begin', async () => (await syncs()) >= before + cluster.nodes.length - 1)
 }
 
-/** The priority that a replica with the default settings has until its first sync. */
-const UNSYNCED_PRIORITY = { plain: 100, supervisor: UNSYNCED_BASE + 100, pods: 0 }
-
 /** Replaces a replica's disk. The replica stays empty, because the master's snapshot is slow. */
 export const beginFirstSync = async (cluster: Deployment, master: ClusterNode, fresh: ClusterNode): Promise<void> => {
   await slowSaves(cluster, master, 90)
   await cluster.powerOff(fresh)
   eraseDisk(cluster, fresh)
   await cluster.start(fresh)
-  await cluster.untilListed(fresh, UNSYNCED_PRIORITY[cluster.variant])
+  await cluster.untilListed(fresh, cluster.variant === 'plain' ? 100 : 0)
   await ageFiles()
   expect(await cluster.ask(fresh, 'DBSIZE'), 'keys of the new replica').toBe(0)
 }

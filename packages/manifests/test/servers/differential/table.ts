@@ -5,6 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { expect } from 'vitest'
 import { ACTIVITIES } from '../../../../e2e/src/clusters/activity.js'
 import type { ClusterNode } from '../../../../e2e/src/clusters/cluster.js'
+import { ARRIVAL_ROWS } from './arrival-rows.js'
 import { type Deployment, IS_REDIS_6 } from './deployment.js'
 import * as files from './files.js'
 import type { Row } from './run.js'
@@ -489,6 +490,20 @@ const crashes: Row[] = [
     },
   },
   {
+    name: "the master's host and the only complete replica fail during a replica's first sync",
+    data: ['old'],
+    plainMayLose: 'Sentinel promotes the empty replica',
+    async everywhere(cluster, master, fresh, complete) {
+      await steps.beginFirstSync(cluster, master, fresh)
+      await cluster.powerOff(master, complete)
+      const hasChosen = async (sentinel: ClusterNode) => /selected-slave|no-good-slave/.test(await sentinel.log())
+      await cluster.until('an election', async () =>
+        (await Promise.all(cluster.sentinels.map(hasChosen))).includes(true),
+      )
+      await cluster.start(complete, master)
+    },
+  },
+  {
     name: "the sentinels restart after an unannounced promotion, during the other replica's first sync",
     isMain: true,
     data: ['old'],
@@ -636,34 +651,6 @@ const powerLosses: Row[] = [
     },
   },
   {
-    name: 'the power fails, the master stays down, and one replica is empty',
-    data: ['old'],
-    plainMayLose: 'Sentinel cannot tell which restarted replica has the data',
-    wait: WAIT_FOR_MASTER,
-    async everywhere(cluster, master, replica) {
-      await steps.losePower(cluster)
-      cluster.lost.add(master)
-      files.eraseDisk(cluster, replica)
-      await cluster.startAll()
-    },
-  },
-  {
-    name: 'the power fails, the master stays down, and the empty replica returns long before the other',
-    layout: { failoverTimeoutMs: 180_000 },
-    data: ['old'],
-    plainMayLose: 'the empty replica is promoted',
-    wait: { seconds: 90, reason: 'the only replica with data returns after 30 s, and then waits for the master' },
-    async onHosts(cluster, master, empty, late) {
-      await steps.losePower(cluster)
-      cluster.lost.add(master)
-      files.eraseDisk(cluster, empty)
-      await Promise.all([cluster.start(...cluster.sentinels, empty), sleep(30_000).then(() => cluster.start(late))])
-      await cluster.until('the late replica to load', async () => (await cluster.info(late)).loading === '0')
-      // Sentinel repoints a replica that missed the failover only after failover-timeout.
-      if (cluster.variant === 'plain') await cluster.ask(late, 'REPLICAOF', empty.host, empty.port)
-    },
-  },
-  {
     name: 'the power fails, and a typo keeps the master down while an outdated replica returns',
     data: ['old', 'new'],
     plainMayLose: 'the outdated replica is promoted',
@@ -737,5 +724,6 @@ export const TABLE: readonly Row[] = [
   maintenance,
   crashes,
   powerLosses,
+  ARRIVAL_ROWS,
   slowData,
 ].flat()

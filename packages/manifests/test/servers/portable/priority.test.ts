@@ -26,7 +26,7 @@ test("a restarted replica gets the operator's priority back after its sync, and 
   await using cluster = await start()
   const [replica] = cluster.replicas as [LocalNode]
   const { conf, sync } = await restartUnsynced(cluster, replica, 'replica-priority 7')
-  expect(await priorityOf(cluster, replica)).toBe('1900000007')
+  expect(await priorityOf(cluster, replica)).toBe('0')
   await cluster.command(replica, 'CONFIG', 'REWRITE')
   appendFileSync(conf, 'maxmemory 123mb\n')
 
@@ -35,7 +35,16 @@ test("a restarted replica gets the operator's priority back after its sync, and 
   await expect.poll(() => readFileSync(conf, 'utf8'), SOON).toMatch(/^replica-priority 7$/m)
   expect(await priorityOf(cluster, replica)).toBe('7')
   expect(readFileSync(conf, 'utf8')).toMatch(/^maxmemory 123mb$/m)
-  expect(readFileSync(conf, 'utf8')).not.toContain('1900000007')
+  expect(readFileSync(conf, 'utf8')).not.toContain('replica-priority 0')
+})
+
+test('the temporary priority that version 0.4.0 has saved is repaired', async () => {
+  await using cluster = await start()
+  const [replica] = cluster.replicas as [LocalNode]
+  const { conf, sync } = await restartUnsynced(cluster, replica, 'replica-priority 1900000007')
+  expect(readFileSync(conf, 'utf8')).toMatch(/^replica-priority 7$/m)
+  await sync()
+  await expect.poll(() => priorityOf(cluster, replica), SOON).toBe('7')
 })
 
 test.for([

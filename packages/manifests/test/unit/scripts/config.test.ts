@@ -257,8 +257,15 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
       ]),
     )
     expect(count('sentinel down-after')).toBe(1)
-    expect(count('sentinel known-replica')).toBe(3)
+    // It has forgotten redis-1, whose volume may be outdated.
+    expect(count('sentinel known-replica')).toBe(2)
     expect(lines.join('\n')).not.toContain('auth-pass')
+  })
+
+  test('a sentinel without state knows all configured pods', () => {
+    expect(linesOf(SENTINEL, 'known_replicas 10.0.0.10:6379 /nonexistent', environment('sentinel-0'))).toEqual(
+      [...['10.0.0.11', '10.0.0.12'].map((host) => `sentinel known-replica mymaster ${host} 6379`), ''],
+    )
   })
 
   test.each([
@@ -270,7 +277,7 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
     const state = put('data/sentinel.conf', `${line('old-1.old')}\n${line('old-2.old')}\n`)
     const answers = 'run_cli() { [ "$2" != old-1.old ] || echo PONG; }'
     const lines = linesOf(SENTINEL, `${answers}\nknown_replicas 10.0.0.10:6379 ${state}`, environment('sentinel-0'))
-    expect(lines.filter(Boolean)).toEqual(['10.0.0.11', '10.0.0.12', ...kept].map(line))
+    expect(lines.filter(Boolean)).toEqual(kept.map(line))
   })
 
   test.each([

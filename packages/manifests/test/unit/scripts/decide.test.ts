@@ -3,13 +3,20 @@ import { SHELLS, shell } from './shells.js'
 
 const ME = '10.0.0.10:6379'
 const OTHER = '10.0.0.11:6379'
-const LIMITS = 'limits 3 3 15 60\nspare redis-3\nspare redis-4'
+const LIMITS = 'limits 3 15 60\nspare redis-3\nspare redis-4'
+const LISTED = [0, 1, 2].map((index) => `replica 10.0.0.1${index}:6379 down`)
 
 const named = (address: string, epochs: readonly number[]): string[] =>
   epochs.map((epoch, index) => `sentinel sentinel-${index} names ${address} ${epoch}`)
 
-const self = (data: 'data' | 'incomplete' | 'damaged' | 'blank', away: number, waited: number): string =>
-  `self redis-0 ${ME} ${data} ${away} ${waited}`
+type State = 'data' | 'standby' | 'incomplete' | 'damaged' | 'blank'
+
+/** SINCE ROLE SAVED HISTORY OFFSET. By default, a node with files is a replica, and a blank one knows no position. */
+const board = (index: number, state: State, position = state === 'blank' ? '0 slave 0 - 0' : '100 slave 900 one 500') =>
+  `board redis-${index} 10.0.0.1${index}:6379 ${state} ${position}`
+
+const self = (state: State, away: number, waited: number, position?: string): string =>
+  `self redis-0 ${ME} ${state} ${away} ${waited}\n${board(0, state, position)}`
 
 const peer = (
   index: number,
@@ -29,12 +36,12 @@ const silent = (index: number): string => `redis redis-${index} 10.0.0.1${index}
 const refuses = (index: number): string =>
   `redis redis-${index} 10.0.0.1${index}:6379 refuses NOAUTH Authentication required.`
 
-const board = (index: number, has: 'data' | 'incomplete' | 'damaged' | 'blank'): string =>
-  `board redis-${index} 10.0.0.1${index}:6379 ${has} 0 slave 0 -`
-
 type Case = readonly [behaviour: string, facts: readonly string[], verdict: string]
 
 const ASKED = 'asked peers'
+/** Among the facts, this means that the sentinels have forgotten redis-0. */
+const UNLISTED = 'unlisted'
+const awaiting = (names: string) => `the newest data may exist only on ${names}. Start what is missing, or run recover`
 const MINE = named(ME, [4, 4, 4])
 
 const CASES: readonly Case[] = [
@@ -42,12 +49,12 @@ const CASES: readonly Case[] = [
   [
     'never takes one sentinel for a majority, whatever it says',
     [self('data', 5, 999), ...named(ME, [4]), 'sentinel sentinel-1 silent', 'sentinel sentinel-2 unknowing'],
-    'board only 1 of 3 sentinels report a master',
+    'board only 1 of 3 sentinels report a master; missing: sentinel-1 sentinel-2',
   ],
   [
     'counts no pod beyond its setting as proof that there is no data',
     [self('blank', 0, 0), ...MINE, ASKED, board(3, 'blank'), board(4, 'blank'), silent(1), silent(2)],
-    'wait this pod is empty, and only 1 of 3 pods have reported their state',
+    `wait this pod is empty, and ${awaiting('redis-1 redis-2')}`,
   ],
   [
     'believes a pod beyond its setting that there is data',
@@ -175,7 +182,7 @@ const CASES: readonly Case[] = [
   [
     'counts a pod once that is seen on its board and then at work',
     [self('blank', 10, 0), ...MINE, ASKED, board(0, 'blank'), board(1, 'blank'), peer(1, 0, 3, 'never'), silent(2)],
-    'wait this pod is empty, and only 2 of 3 pods have reported their state',
+    `wait this pod is empty, and ${awaiting('redis-2')}`,
   ],
   [
     'yields to data that is on a board only',
@@ -185,17 +192,12 @@ const CASES: readonly Case[] = [
   [
     'takes no silence for emptiness',
     [self('blank', 10, 59), ...MINE, ASKED, peer(1, 0, 3, 'never'), silent(2)],
-    'wait this pod is empty, and only 2 of 3 pods have reported their state',
-  ],
-  [
-    'goes on with a majority of empty pods after a minute',
-    [self('blank', 10, 60), ...MINE, ASKED, peer(1, 0, 3, 'never'), silent(2)],
-    'serve elected by the sentinels, and all 2 reachable pods are empty',
+    `wait this pod is empty, and ${awaiting('redis-2')}`,
   ],
   [
     'never goes on with a minority of empty pods',
     [self('blank', 10, 9999), ...MINE, ASKED, silent(1), silent(2)],
-    'wait this pod is empty, and only 1 of 3 pods have reported their state',
+    `wait this pod is empty, and ${awaiting('redis-1 redis-2')}`,
   ],
   [
     'never starts as master beside a living pod that refuses it, however long that takes',
@@ -213,40 +215,8 @@ const CASES: readonly Case[] = [
     'wait refused by redis-2 (NOAUTH Authentication required.)',
   ],
   [
-    'waits for the master that ended last: whoever listens before it is back may be promoted without its last writes',
-    [self('data', 20, 59), ...named(OTHER, [1, 1]), ASKED, absent(1), peer(2, 9, 3, 'never', OTHER)],
-    `defer the master ${OTHER} is unreachable and may have the newest data`,
-  ],
-  [
-    'waits for no master whose end somebody has seen, and leaves its place to that one',
-    [self('data', 20, 0), ...named(OTHER, [1, 1]), ASKED, absent(1), peer(2, 9, 900, 'down', OTHER)],
-    `follow ${OTHER}`,
-  ],
-  [
-    'waits for no master whose end it has seen itself, and may take its place',
-    [
-      self('data', 20, 0),
-      ...named(OTHER, [1, 1]),
-      `outlived ${OTHER}`,
-      ASKED,
-      absent(1),
-      peer(2, 9, 900, 'down', OTHER),
-    ],
-    `inherit ${OTHER}`,
-  ],
-  [
     'may not take the place of a master that it has outlived once, and that is there',
     [self('data', 20, 0), ...named(OTHER, [1, 1]), `outlived ${OTHER}`, ASKED, promoted(1, 9, 300), absent(2)],
-    `follow ${OTHER}`,
-  ],
-  [
-    'waits for the master for a minute at most, and may take its place then beside others that never followed it either',
-    [self('data', 20, 60), ...named(OTHER, [1, 1]), ASKED, absent(1), peer(2, 9, 3, 'never', OTHER)],
-    `inherit ${OTHER}`,
-  ],
-  [
-    'follows without data at once: it cannot be promoted',
-    [self('blank', 20, 0), ...named(OTHER, [1, 1]), ASKED, absent(1), absent(2)],
     `follow ${OTHER}`,
   ],
   [
@@ -298,7 +268,7 @@ const CASES: readonly Case[] = [
 
 const rank = (index: number, priority: number, offset: number) => `rank redis-${index} ${priority} ${offset}`
 const THEIRS = [...named(OTHER, [1, 1]), ASKED, absent(1)]
-const AWAITS_MASTER = `defer the master ${OTHER} is unreachable and may have the newest data`
+const AWAITS_MASTER = `wait the master ${OTHER} is unreachable and may have the newest data`
 const CRASHED = [self('data', 2, 0), ...MINE, ASKED]
 const KEEPS_ROLE = 'serve elected by the sentinels, and they would promote redis-1, which has less data'
 const EMPTY_AND_COMPLETE = [...CRASHED, peer(1, 0, 300, 'never'), rank(1, 100, 1), peer(2, 9, 300, 'down')]
@@ -335,7 +305,7 @@ const UNEQUAL_COPIES: readonly Case[] = [
   [
     'waits for the others if its files are incomplete',
     [self('incomplete', 9, 59), ...MINE, ASKED, absent(1), absent(2)],
-    'wait the files of this pod are incomplete, and only 1 of 3 pods have reported their state',
+    `wait the files of this pod are incomplete, and ${awaiting('redis-1 redis-2')}`,
   ],
   [
     'yields incomplete files to a replica that has restarted too',
@@ -358,22 +328,10 @@ const UNEQUAL_COPIES: readonly Case[] = [
     'wait the data files of this pod cannot be loaded, and no reachable pod has data',
   ],
   [
-    'waits for the announcement of a promotion',
-    [self('blank', 9, 99), 'promotable', ...THEIRS, promoted(2, 9, 3)],
+    'waits for a master that shows data',
+    [self('data', 9, 999), ...THEIRS, board(1, 'data'), board(2, 'data')],
     AWAITS_MASTER,
   ],
-  ['waits for a master that shows data', [self('data', 9, 0), ...THEIRS, board(1, 'data')], AWAITS_MASTER],
-  ['does not wait for an incomplete one', [self('data', 9, 0), ...THEIRS, board(1, 'incomplete')], `inherit ${OTHER}`],
-  ['does not wait for an empty one', [self('data', 9, 0), ...THEIRS, board(1, 'blank')], `inherit ${OTHER}`],
-  ...(['blank', 'incomplete'] as const).map(
-    (state): Case => [
-      `waits longer than a complete replica if it is ${state} and could be promoted`,
-      [self(state, 9, 999), 'promotable', ...THEIRS, board(2, 'data')],
-      AWAITS_MASTER,
-    ],
-  ),
-  ['waits briefly for the master of a cache', [self('data', 9, 2), 'persistence none', ...THEIRS], AWAITS_MASTER],
-  ['waits no longer than that', [self('data', 9, 3), 'persistence none', ...THEIRS], `inherit ${OTHER}`],
   [
     'starts a cache without the nodes that have stopped',
     [self('blank', 9, 3), 'persistence none', ...MINE, ASKED, absent(1), absent(2)],
@@ -382,15 +340,166 @@ const UNEQUAL_COPIES: readonly Case[] = [
   [
     'does not empty a cache from which it is cut off',
     [self('blank', 9, 99), 'persistence none', ...MINE, ASKED, silent(1), silent(2)],
-    'wait this pod is empty, and only 1 of 3 pods have reported their state',
+    `wait this pod is empty, and ${awaiting('redis-1 redis-2')}`,
+  ],
+]
+
+const FINAL = 'limits 3 15 60 final'
+const INHERITS = `inherit ${OTHER}`
+const SECOND_IS_BEST = 'wait redis-2 has the best copy of the data, and starts first'
+const AWAITS_SECOND = `wait ${awaiting('redis-1')}`
+const LATE = 99_999
+/** The master, redis-1, stays away. This pod and redis-2 show these boards. */
+const withoutMaster = (own: string | undefined, state: State, theirs?: string) => [
+  self('data', 9, LATE, own),
+  ...THEIRS,
+  absent(2),
+  board(2, state, theirs),
+]
+const OURS = '100 slave 900 one 500'
+
+const WITHOUT_MASTER: readonly Case[] = [
+  ['never starts alone', [self('data', 9, LATE), ...THEIRS, absent(2)], `wait ${awaiting('redis-1 redis-2')}`],
+  [
+    'never starts alone, even if it has seen its master fail',
+    [self('data', 9, LATE), `outlived ${OTHER}`, ...THEIRS, absent(2)],
+    `wait ${awaiting('redis-1 redis-2')}`,
+  ],
+  [
+    'never starts empty while a pod is missing',
+    [self('blank', 9, LATE), ...MINE, ASKED, board(1, 'blank'), silent(2)],
+    `wait this pod is empty, and ${awaiting('redis-2')}`,
+  ],
+  [
+    'does not hand an empty master over to a copy that may be outdated',
+    [self('blank', 9, LATE), ...MINE, ASKED, board(1, 'data'), silent(2)],
+    `wait this pod is empty, and ${awaiting('redis-2')}`,
+  ],
+  [
+    'does not take over from an empty master while the third pod is missing',
+    [self('data', 9, LATE), ...THEIRS, board(1, 'blank'), absent(2)],
+    `wait ${awaiting('redis-2')}`,
+  ],
+  ...(['blank', 'incomplete', 'damaged'] as const).flatMap((state): Case[] => [
+    [
+      `takes over at once from a master that is ${state}, if all pods are there`,
+      [self('data', 9, 0), ...THEIRS, board(1, state), board(2, 'blank')],
+      INHERITS,
+    ],
+    [
+      `waits if the other replica is ${state}, and may have confirmed more`,
+      withoutMaster(OURS, state, '100 slave 0 one 501'),
+      AWAITS_SECOND,
+    ],
+    [
+      `takes over if the other replica is ${state}, and has confirmed no more`,
+      withoutMaster(OURS, state, '800 empty 0 one 500'),
+      INHERITS,
+    ],
+  ]),
+  ['waits if the other replica has lost its volume', withoutMaster(OURS, 'blank'), AWAITS_SECOND],
+  [
+    'gives the master a minute for its unconfirmed writes',
+    [self('data', 9, 59), ...THEIRS, board(2, 'data')],
+    AWAITS_MASTER,
+  ],
+  ['takes over after that minute', [self('data', 9, 60), ...THEIRS, board(2, 'data')], INHERITS],
+  [
+    'takes over at once if it has seen the master fail',
+    [self('data', 9, 0), `outlived ${OTHER}`, ...THEIRS, board(2, 'data')],
+    INHERITS,
+  ],
+  [
+    'leaves it to the higher offset, whatever the clocks say',
+    withoutMaster(OURS, 'data', '300 slave 200 one 501'),
+    SECOND_IS_BEST,
+  ],
+  [
+    'compares offsets beyond 32 bits',
+    withoutMaster('1 slave 9 one 90000000000', 'data', '1 slave 9 one 90000000001'),
+    SECOND_IS_BEST,
+  ],
+  ['leaves it to the later history', withoutMaster(OURS, 'data', '101 slave 800 two 7'), SECOND_IS_BEST],
+  ['outranks a replaced master that ran longer', withoutMaster(OURS, 'data', '50 master 950 zero 9000'), INHERITS],
+  ['compares times with a volume that has no position', withoutMaster(OURS, 'data', '0 slave 901 - 0'), SECOND_IS_BEST],
+  [
+    'does not wait for a better copy that may never be promoted',
+    withoutMaster(OURS, 'standby', '100 slave 900 one 900'),
+    INHERITS,
+  ],
+  [
+    'does not take over with a volume that the sentinels have forgotten',
+    [UNLISTED, ...withoutMaster(OURS, 'data', '100 slave 900 one 400')],
+    AWAITS_SECOND,
+  ],
+  [
+    'counts a removed pod that the sentinels still know',
+    ['replica 10.0.0.13:6379 down', ...withoutMaster(OURS, 'data'), absent(3)],
+    `wait ${awaiting('redis-1 redis-3')}`,
+  ],
+  ...[peer(2, 9, 900, 'down', OTHER), promoted(2, 9, 3)].map(
+    (fact): Case => [
+      `leaves it to a running pod: ${fact}`,
+      [self('data', 9, LATE), ...THEIRS, fact],
+      `wait the master ${OTHER} is down, and the sentinels have yet to promote redis-2`,
+    ],
+  ),
+  [
+    'follows a master of a joined cluster',
+    [self('data', 9, 0), ...named('10.9.0.1:6379', [1, 1]), ASKED, 'replies 10.9.0.1:6379'],
+    'follow 10.9.0.1:6379',
+  ],
+  ['starts alone after an await-seconds of the user', [self('data', 9, 60), FINAL, ...THEIRS, absent(2)], INHERITS],
+  [
+    'does not start alone before that',
+    [self('data', 9, 59), FINAL, ...THEIRS, absent(2)],
+    `wait ${awaiting('redis-1 redis-2')}`,
+  ],
+  [
+    'starts empty with a majority after an await-seconds of the user',
+    [self('blank', 9, 60), FINAL, ...MINE, ASKED, board(1, 'blank'), silent(2)],
+    'serve elected by the sentinels, and all 2 reachable pods are empty',
+  ],
+  [
+    'waits briefly for the master of a cache',
+    [self('blank', 9, 2), 'persistence none', ...THEIRS, board(2, 'blank')],
+    AWAITS_SECOND,
+  ],
+  ['waits no longer than that', [self('blank', 9, 3), 'persistence none', ...THEIRS, board(2, 'blank')], INHERITS],
+  [
+    'does not let a rebuilt sentinel confirm an outdated one',
+    [self('data', 9, LATE), ...named(ME, [0]), `sentinel sentinel-1 names ${ME} 0 new`],
+    'board only 1 of 3 sentinels report a master, apart from rebuilt ones. Start what is missing, or run recover',
+  ],
+  [
+    'does not take a cluster for new while a sentinel is missing',
+    [self('blank', 9, LATE), ...named(ME, [0, 0]).map((fact) => `${fact} new`), 'sentinel sentinel-2 absent', ASKED],
+    'wait this pod is empty, and the cluster may not be new: no reply from the sentinels sentinel-2',
+  ],
+  [
+    'starts if recover has chosen it, with a single sentinel',
+    [self('data', 9, 0), `recover ${ME}`, ...named(ME, [1_800_000_000]), ASKED, absent(1), absent(2)],
+    'serve an operator has chosen this pod with recover',
+  ],
+  [
+    'ignores recover until a sentinel names it',
+    [self('data', 9, 0), `recover ${ME}`, ...named(OTHER, [3])],
+    'board only 1 of 3 sentinels report a master',
+  ],
+  [
+    'follows the choice of recover, with a single sentinel',
+    [self('data', 9, 0), `recover ${OTHER}`, ...named(OTHER, [1_800_000_000]), ASKED, promoted(1, 9, 1), absent(2)],
+    `follow ${OTHER}`,
   ],
 ]
 
 describe.each(SHELLS.map((command) => [command.join(' '), command] as const))(
   'in %s, a redis pod that starts',
   (_, command) => {
-    test.each([...CASES, ...UNEQUAL_COPIES])('%s', (_, facts, verdict) => {
-      const said = shell(command, ['core-startup'], 'decide', { input: `${[LIMITS, ...facts].join('\n')}\n` })
+    test.each([...CASES, ...UNEQUAL_COPIES, ...WITHOUT_MASTER])('%s', (_, facts, verdict) => {
+      const said = shell(command, ['core-startup'], 'decide', {
+        input: `${[LIMITS, ...(facts.includes(UNLISTED) ? LISTED.slice(1) : LISTED), ...facts].join('\n')}\n`,
+      })
       expect(said.trim().replace(/ +/g, ' ')).toBe(verdict)
     })
   },

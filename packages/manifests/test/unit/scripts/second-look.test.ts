@@ -27,7 +27,7 @@ beforeEach(() => {
     gather() {
       local file answer
       set -- "\${1% boards}"
-      [ "$1" != standings ] || return 0
+      case $1 in standings | named_connections) return 0 ;; esac
       file=$RUN_DIR/times-$1
       echo >>"$file"
       answer=$ANSWERS/$1-$(wc -l <"$file" | tr -d ' ')
@@ -103,8 +103,8 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
 
   test('one that has seen the end of its master may be promoted at once', { timeout: 15_000 }, async () => {
     put('data/.switchmaster/outlived', OTHER)
-    answers('sentinels', named(OTHER, 5))
-    answers('peers', peers('absent'))
+    answers('sentinels', [...named(OTHER, 5), `replica ${ME} down`, 'replica 10.0.0.12:6379 down'])
+    answers('peers', [...peers('absent'), 'board redis-2 10.0.0.12:6379 data 0 slave 0 - 0'])
     const output = await startUntil(command, /the server starts[\s\S]*replicaof/)
     expect(output).toMatch(/^replica-priority 10\d$/m)
   })

@@ -19,6 +19,8 @@ test.for([
   ['41971480', 'stopped'],
   ['0a7be955', 'stopped'],
   ['0a7be955', 'killed while stopping'],
+  ['49e84382', 'stopped'],
+  ['49e84382', 'killed while stopping'],
 ] as const)(
   'the volumes of %s, %s, start with their data, users and roles, and with new inputs',
   { timeout: 300_000 },

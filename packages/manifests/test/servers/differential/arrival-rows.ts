@@ -1,0 +1,162 @@
+// After a power loss or a scale-down, late, outdated and empty nodes arrive in any order. The best copy of the data must survive.
+import { execFileSync } from 'node:child_process'
+import { mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { expect } from 'vitest'
+import type { ClusterNode } from '../../../../e2e/src/clusters/cluster.js'
+import { type Deployment, TIMERS } from './deployment.js'
+import * as files from './files.js'
+import { Hosts } from './hosts.js'
+import { Pods } from './pods.js'
+import type { Row } from './run.js'
+import * as steps from './steps.js'
+
+const WAIT_FOR_NODES = { seconds: 40, reason: 'a missing node may have the only copy of a write' }
+const DISCARDS = 'whichever node is there first overwrites the others'
+
+/** Gives the scripts of the stopped nodes a clock that the returned function moves on by an hour, past any timer. */
+const useFastClock = (cluster: Deployment): (() => void) => {
+  const bin = mkdtempSync(join(tmpdir(), 'switchmaster-clock-'))
+  cluster.onClose(async () => rmSync(bin, { recursive: true }))
+  const date = String(execFileSync('sh', ['-c', 'command -v date'])).trim()
+  let hours = 0
+  const install = () => {
+    const script = `#!/bin/sh\n[ "$*" != +%s ] || exec ${date} -d '+${hours++} hours' +%s\nexec ${date} "$@"\n`
+    writeFileSync(join(bin, 'next'), script, { mode: 0o755 })
+    renameSync(join(bin, 'next'), join(bin, 'date'))
+  }
+  install()
+  const env = { PATH: `${bin}:${process.env.PATH}` }
+  if (cluster instanceof Pods) Object.assign(cluster.env, env)
+  if (cluster instanceof Hosts) for (const node of cluster.nodes) node.editService({ env })
+  return install
+}
+
+/** Starts each node an hour after the one before, by the scripts' clock. The sentinels get time for a failover in between. */
+const arrive = async (cluster: Deployment, order: readonly ClusterNode[]): Promise<void> => {
+  const passAnHour = useFastClock(cluster)
+  const starts: Promise<unknown>[] = []
+  for (const node of order) {
+    const before = (await node.log()).length
+    starts.push(cluster.start(node).catch((error) => error))
+    if (node === order.at(-1)) break
+    const hasDecided = async () => /WAITING|REQUESTING|Ready to accept/.test((await node.log()).slice(before))
+    await cluster.until(`${node.name} to decide`, hasDecided)
+    passAnHour()
+    await sleep(TIMERS.downAfterMs + 3000)
+  }
+  expect((await Promise.all(starts)).filter(Boolean), 'failed starts').toEqual([])
+}
+
+/** Writes the batch "new" while this replica is down. */
+const outdate = async (cluster: Deployment, replica: ClusterNode): Promise<void> => {
+  await cluster.powerOff(replica)
+  cluster.lost.add(replica)
+  await cluster.write('new')
+}
+
+type Copy = 'current' | 'outdated' | 'empty'
+
+/** What the master and its two replicas return with. */
+const SITUATIONS: readonly (readonly [Copy, Copy, Copy])[] = [
+  ['current', 'current', 'outdated'],
+  ['current', 'empty', 'outdated'],
+  ['empty', 'current', 'outdated'],
+  ['current', 'empty', 'empty'],
+  ['empty', 'current', 'empty'],
+]
+
+const ORDERS = ['012', '021', '102', '120', '201', '210'].map((order) => [...order].map(Number))
+
+const arrivals = SITUATIONS.flatMap((copies) => {
+  const names = copies.map((copy, index) => `${copy} ${index === 0 ? 'master' : 'replica'}`)
+  const distinct = new Map(ORDERS.map((order) => [order.map((index) => names[index]).join(', '), order]))
+  return [...distinct].map(
+    ([name, order]): Row => ({
+      name: `the power fails, and the nodes arrive hours apart: ${name}`,
+      isMain: name === 'outdated replica, empty master, current replica',
+      data: ['old', 'new'],
+      plainMayLose: DISCARDS,
+      wait: WAIT_FOR_NODES,
+      async everywhere(cluster, ...nodes) {
+        if (copies[2] === 'outdated') await outdate(cluster, nodes[2])
+        else await cluster.write('new')
+        await steps.losePower(cluster)
+        cluster.lost.clear()
+        for (const node of nodes.filter((_, index) => copies[index] === 'empty')) files.eraseDisk(cluster, node)
+        await cluster.start(...cluster.sentinels)
+        await arrive(
+          cluster,
+          order.map((index) => nodes[index] as ClusterNode),
+        )
+      },
+    }),
+  )
+})
+
+const withoutMaster = ([1, 2] as const).map(
+  (index): Row => ({
+    name: `the power fails just after replica ${index} has stalled, and the master stays down`,
+    data: ['old', 'new'],
+    plainMayLose: 'Sentinel cannot tell which restarted replica has more data',
+    wait: WAIT_FOR_NODES,
+    async everywhere(cluster, ...nodes) {
+      const [master, stalled, current] = [nodes[0], nodes[index], nodes[3 - index] as ClusterNode]
+      // The record of a node's position follows its first sync by up to a second.
+      await steps.ageFiles()
+      process.kill(Number((await cluster.info(stalled)).process_id), 'SIGSTOP')
+      await cluster.writeTo(master, 'new')
+      await cluster.until(
+        'the other replica to have it',
+        async () => (await cluster.ask(current, 'EXISTS', 'new:0')) === 1,
+      )
+      await cluster.powerOff(...cluster.servers)
+      cluster.lost.add(master)
+      const passAnHour = useFastClock(cluster)
+      const before = await Promise.all(cluster.survivors.map(async (node) => (await node.log()).length))
+      const started = cluster.startAll()
+      for (const [at, node] of cluster.survivors.entries())
+        await cluster.until(`${node.name} to wait`, async () =>
+          /may have the newest data|Ready to accept/.test((await node.log()).slice(before[at])),
+        )
+      passAnHour()
+      await started
+    },
+  }),
+)
+
+const scaleDowns = (['the sentinels have forgotten them', 'at once'] as const).map(
+  (when): Row => ({
+    name: `two volumes that a scale-down has left return before the master, ${when}`,
+    data: ['old', 'new'],
+    plainMayLose: DISCARDS,
+    wait: WAIT_FOR_NODES,
+    async everywhere(cluster, master, ...replicas) {
+      const scale = (pods: number) =>
+        cluster instanceof Pods && writeFileSync(join(cluster.confOf(), '../redis-pods'), `${pods}`)
+      // A pod usually stops before it sees the new number.
+      if (when === 'at once') scale(1)
+      await cluster.stop(...replicas)
+      scale(1)
+      await cluster.ask(master, 'CONFIG', 'SET', 'min-replicas-to-write', 0)
+      const isForgotten = when !== 'at once' || cluster instanceof Hosts
+      for (const sentinel of isForgotten ? cluster.sentinels : []) {
+        await cluster.ask(sentinel, 'SENTINEL', 'RESET', '*')
+        const peers = async () =>
+          ((await cluster.ask(sentinel, 'SENTINEL', 'SENTINELS', cluster.masterName)) as []).length
+        await cluster.until(`${sentinel.name} to meet the others`, async () => (await peers()) === 2)
+      }
+      await cluster.writeTo(master, 'new')
+      await cluster.powerOff(master, ...cluster.sentinels)
+      scale(3)
+      await cluster.start(...cluster.sentinels)
+      await arrive(cluster, [...replicas, master])
+      await cluster.until('the master to load', async () => (await cluster.info(master)).loading === '0')
+      await cluster.ask(master, 'CONFIG', 'SET', 'min-replicas-to-write', 1)
+    },
+  }),
+)
+
+export const ARRIVAL_ROWS: readonly Row[] = [...arrivals, ...withoutMaster, ...scaleDowns]
