@@ -76,7 +76,7 @@ position_of_files() {
     growth=$(stat_files '%s %Y %n' aof | awk -v recorded="$position_size" -v alive="$alive" '
       { size += $1 }
       /\.base\.[a-z]+$/ && $2 > alive + 0 { rewritten = 1 }
-      END { printf "%.0f\n", rewritten || !NR ? 0 : size - recorded }')
+      END { printf "%.0f\n", (rewritten || NR == 0 ? 0 : size - recorded) }')
   fi
   [ "$alive" = 0 ] || [ "$saved" -le "$alive" ] || saved=$alive
   echo "$position_since $position_role $saved $position_history $((position_offset + growth))"

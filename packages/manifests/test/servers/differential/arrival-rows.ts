@@ -1,6 +1,6 @@
 // After a power loss or a scale-down, late, outdated and empty nodes arrive in any order. The best copy of the data must survive.
 import { execFileSync } from 'node:child_process'
-import { mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -98,7 +98,7 @@ const arrivals = SITUATIONS.flatMap((copies) => {
 
 const withoutMaster = ([1, 2] as const).map(
   (index): Row => ({
-    name: `the power fails just after replica ${index} has stalled, and the master stays down`,
+    name: `the power fails just after replica ${index} has stalled, and the master returns an hour late`,
     data: ['old', 'new'],
     plainMayLose: 'Sentinel cannot tell which restarted replica has more data',
     wait: WAIT_FOR_NODES,
@@ -123,6 +123,11 @@ const withoutMaster = ([1, 2] as const).map(
         )
       passAnHour()
       await started
+      await cluster.settle()
+      cluster.lost.clear()
+      await cluster.start(master)
+      const hasKeptFiles = existsSync(join(cluster.dataOf(master), 'superseded'))
+      expect(hasKeptFiles, "the master's files are kept").toBe(cluster.variant !== 'plain')
     },
   }),
 )
