@@ -15,7 +15,7 @@ const MANUAL = [
 
 /** Someone who has tried Compose in the clone has an `.env` with passwords there, so the names are selected. */
 const SERVER = [
-  ['examples/compose', 'server', /^(\.gitattributes|compose\.yaml|configure\.sh|(redis|sentinel)\.conf)$/],
+  ['examples/compose', 'server', /^(\.gitattributes|compose\.yaml|(backup|configure)\.sh|(redis|sentinel)\.conf)$/],
   ['examples/compose/scripts', 'server/scripts', /\.sh$/],
   ['examples/compose/systemd', 'server/systemd', /^switchmaster-/],
   ['packages/manifests/kustomize/components/metrics', 'server', /^(alerts\.yaml|dashboard\.json)$/],

@@ -24,12 +24,20 @@ ASK_TIMEOUT=21600 ASK_ERRORS=told ask_redis "$source" --rdb "$part" >"$RUN_DIR/c
 check=$(command -v valkey-check-rdb || command -v redis-check-rdb) || fail 'no backup: this image has no redis-check-rdb'
 "$check" "$part" >"$RUN_DIR/check.log" || fail "no backup: the RDB file from $source failed verification: $(tail -n 1 "$RUN_DIR/check.log")"
 
+# After a loss of the data, an empty copy would be the one that a restore takes, and would displace the others.
+key_count=$(sed -n 's/^\[info\] \([0-9]*\) keys read/\1/p' "$RUN_DIR/check.log")
+if [ "$key_count" = 0 ] && ! ask_redis "$source" INFO memory | grep -q '^number_of_libraries:[1-9]'; then
+  [ -z "$(backups)" ] || fail "no backup: $source is empty. The earlier backups are kept"
+  log "nothing to back up yet: $source is empty"
+  exit 0
+fi
+
 mv "$part" "$BACKUP_DIR/$file"
 (cd "$BACKUP_DIR" && sha256sum "$file" >"$file.new" && sync && mv "$file.new" "$file.sha256") || {
   rm -f "$BACKUP_DIR/$file" "$BACKUP_DIR/$file.new"
   fail "no backup: the checksum of $file cannot be written. Is the volume full?"
 }
-log "backed up $source: $file, $(sed -n 's/^\[info\] \([0-9]*\) keys read/\1/p' "$RUN_DIR/check.log") keys"
+log "backed up $source: $file, $key_count keys"
 
 backups | head -n "-${KEEP:-14}" | while read -r old; do
   rm -f "$BACKUP_DIR/$old.sha256" "$BACKUP_DIR/$old"

@@ -31,7 +31,7 @@ describe('a backup', () => {
   const restore = (env: Readonly<Record<string, string>> = {}) => cluster.job('backup/restore.sh', volume, env)
   const kept = () => readdirSync(volume).filter((name) => name.endsWith('.rdb'))
 
-  test('is made of a replica, and restored into an empty cluster', async () => {
+  test('is made of a replica, is not displaced by an empty one, and is restored into an empty cluster', async () => {
     for (const end of ['', '.sha256']) writeFileSync(join(volume, `redis-20260101T000000Z.rdb${end}`), 'an old one')
     const { code, output } = await backup()
     expect(kept()).toHaveLength(1)
@@ -41,6 +41,10 @@ describe('a backup', () => {
     })
     expect(output).not.toContain(master.name)
     await master.ask('FLUSHALL')
+    await master.ask('WAIT', 2, 5_000)
+    const before = kept()
+    expect(await backup()).toEqual({ code: 1, output: expect.stringContaining('is empty') })
+    expect(kept()).toEqual(before)
     expect(await restore()).toEqual({
       code: 0,
       output: expect.stringMatching(/restored .+\.rdb: 1501 keys, on redis-/),
