@@ -3,6 +3,7 @@ import type { Observation } from '../cluster/observation.js'
 import { failingOver, type Kind, kindOf } from '../cluster/standing.js'
 import { commandOf, type Scope, type Values } from './command.js'
 import { type Invocation, PLAIN } from './invocation.js'
+import { reasonToWithhold } from './safety.js'
 
 /**
  * `critical`: writing fails, or will with the next failure. `warning`: data or time will be lost one day. `note`: worth
@@ -52,6 +53,8 @@ export interface Finding extends Pick<Check, 'code' | 'severity' | 'means' | 'cu
   readonly found: string
 }
 
+const CHECK_AGAIN = 'switchmaster doctor'
+
 /** Runs one check. */
 export const apply = (check: Check, observation: Observation, invocation: Invocation = PLAIN): Finding[] =>
   check.find(observation).map(({ host, port, found, values = {}, variant }) => {
@@ -59,8 +62,12 @@ export const apply = (check: Check, observation: Observation, invocation: Invoca
     const server = { host, port }
     const advice = (variant === undefined ? undefined : check.variants?.[variant]) ?? check
     const template = check.commandFor?.[kindOf(observation, server)] ?? advice.command
-    const command = commandOf(template, advice.scope, { server, values, observation, invocation })
-    return { code, severity, at: formatAddress(server), found, means: advice.means, cure: advice.cure, command }
+    const reason = reasonToWithhold(template, server, observation)
+    const fix = reason
+      ? { cure: `The fix is withheld, because it could lose data. ${reason} Then check again:`, template: CHECK_AGAIN }
+      : { cure: advice.cure, template, scope: advice.scope }
+    const command = commandOf(fix.template, fix.scope, { server, values, observation, invocation })
+    return { code, severity, at: formatAddress(server), found, means: advice.means, cure: fix.cure, command }
   })
 
 /** Skips a check during a failover, because servers then disagree about the master even if nothing is wrong. */

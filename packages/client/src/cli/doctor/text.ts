@@ -22,8 +22,10 @@ const asText = (findings: readonly [Finding, ...Finding[]], columns: number): st
   return `${[`${severity}: ${code}`, ...text, ...commands].join('\n')}\n`
 }
 
-const byCode = (findings: readonly Finding[]): Array<readonly [Finding, ...Finding[]]> =>
-  [...Map.groupBy(findings, ({ code }) => code).values()].map((group) => group as [Finding, ...Finding[]])
+const byAdvice = (findings: readonly Finding[]): Array<readonly [Finding, ...Finding[]]> =>
+  [...Map.groupBy(findings, ({ code, cure }) => `${code} ${cure}`).values()].map(
+    (group) => group as [Finding, ...Finding[]],
+  )
 
 const count = (number: number, what: string): string => `${number} ${what}${number === 1 ? '' : 's'}`
 
@@ -121,7 +123,7 @@ export const diagnosisAsText = (diagnosis: Diagnosis, columns: number, hint?: st
   const accepted = findings.filter(({ accepted }) => accepted).map(({ code, at, found }) => `${code}: ${at}: ${found}`)
   const gaps = unchecked.map(({ check, reason }) => `${check}: ${reason}`)
   return [
-    ...[...byCode(open), ...byCode(suggestions)].map((group) => asText(group, columns)),
+    ...[...byAdvice(open), ...byAdvice(suggestions)].map((group) => asText(group, columns)),
     ...listOf('Accepted warnings:', accepted, columns),
     ...outlook(diagnosis, columns),
     ...listOf('Not checked:', gaps, columns),

@@ -37,7 +37,7 @@ export const strayReplica: Check = {
   trigger: 'A replica has another replication ID than the master, and a source unknown to the sentinels.',
   severity: 'critical',
   means: 'Promoting this replica would replace your data with another dataset.',
-  cure: "Replicate from the master, discarding the replica's data:",
+  cure: 'Replicate from the master:',
   command: FOLLOW,
   find: outsideFailover((observation) => following(observation, 'a stranger')),
 }

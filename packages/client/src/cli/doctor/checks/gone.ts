@@ -17,6 +17,7 @@ import { masterNode, standingOf } from '../../cluster/standing.js'
 import { hasSpoken } from '../../cluster/visit.js'
 import { duration } from '../../quantities.js'
 import { type Case, type Check, outsideFailover } from '../check.js'
+import { RESTORE_MASTER } from '../safety.js'
 import { isMisnamed } from './announced.js'
 import { reasonFor } from './unreachable.js'
 
@@ -41,7 +42,7 @@ export const sentinelGone: Check = {
   trigger: 'A sentinel is unreachable, and another reports it as down or disconnected.',
   severity: 'warning',
   means: 'It still counts when the majority is calculated.',
-  cure: 'Restart it. If it was removed permanently, reset the other sentinels, 30 s apart:',
+  cure: 'Restart it. If it was removed permanently, reset the other sentinels, 30 s apart, while the master is up:',
   command: 'redis-cli -h {sentinel_host} -p {sentinel_port} SENTINEL RESET {pattern}',
   scope: 'every sentinel',
   find: (observation) => lost(observation, observation.sentinels),
@@ -52,7 +53,7 @@ export const replicaGone: Check = {
   trigger: 'A replica is unreachable, and a sentinel reports it as down or disconnected.',
   severity: 'warning',
   means: 'One data copy and failover candidate is missing.',
-  cure: 'Restart it. If it was removed permanently, reset the sentinels, 30 s apart:',
+  cure: 'Restart it. If it was removed permanently, reset the sentinels, 30 s apart, while the master is up:',
   command: 'redis-cli -h {sentinel_host} -p {sentinel_port} SENTINEL RESET {pattern}',
   scope: 'every sentinel',
   find: (observation) => lostNodes(observation, false),
@@ -63,8 +64,9 @@ export const masterDown: Check = {
   trigger: 'The master is unreachable, and a sentinel reports it as down or disconnected.',
   severity: 'critical',
   means: 'Writes fail until a replica is promoted or the master returns.',
-  cure: "If no failover follows down-after, start one and check the sentinel's log:",
-  command: 'redis-cli -h {sentinel_host} -p {sentinel_port} SENTINEL FAILOVER {name}',
+  // A forced failover needs no majority, and promotes a replica whatever it lacks.
+  cure: `If no failover follows, do not force one or start an empty master. ${RESTORE_MASTER} Show the state:`,
+  command: 'switchmaster status',
   find: (observation) => lostNodes(observation, true),
 }
 

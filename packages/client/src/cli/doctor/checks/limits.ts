@@ -1,6 +1,7 @@
 import { numberIn } from '../../../server/info.js'
 import { answering } from '../../cluster/observation.js'
 import { lackOfMemory } from '../../cluster/refusal.js'
+import { masterNode } from '../../cluster/standing.js'
 import { bytes } from '../../quantities.js'
 import type { Check } from '../check.js'
 
@@ -38,8 +39,14 @@ export const evictionDiffers: Check = {
     'redis-cli -h {host} -p {port} CONFIG SET maxmemory-policy {policy} && redis-cli -h {host} -p {port} CONFIG SET maxmemory {maxmemory}',
   find: (observation) => {
     const nodes = answering(observation).filter(({ word }) => word.info.maxmemory_policy !== undefined)
+    const master = masterNode(observation)?.word
+    // With a replica's policy or lower limit, the master could evict keys at once.
+    const models = [
+      ...nodes.filter(({ word }) => word === master),
+      ...nodes.filter(({ word }) => word.info.maxmemory_policy === 'noeviction'),
+    ]
     // The limit of a full node would make the others refuse writes too.
-    const first = nodes.find(({ word }) => lackOfMemory(word).length === 0) ?? nodes[0]
+    const first = models.find(({ word }) => lackOfMemory(word).length === 0) ?? models[0] ?? nodes[0]
     if (first === undefined) return []
     const { maxmemory = '0', maxmemory_policy: policy = '' } = first.word.info
     return nodes

@@ -38,7 +38,7 @@ export const noPromotableReplica: Check = {
       when: 'If every replica is down or unresponsive',
       means:
         'Sentinel promotes only a replica that replies. If the master fails now, writes stop until a server returns.',
-      cure: 'Restart or unblock a replica, then check its replication:',
+      cure: 'Start or unblock a replica, but kill none while the master is down. Then check its replication:',
       command: 'redis-cli -h {host} -p {port} INFO replication',
     },
   },

@@ -34,14 +34,18 @@ interface Verdict {
   readonly predictions: Readonly<Record<Fault, readonly Prediction[]>>
 }
 
-const askDoctor = async (servers: Servers, layout: Layout): Promise<Verdict> => {
+export const doctorEnv = (servers: Servers, layout: Layout): Record<string, string> => {
   const { username } = applicationLogin(layout)
-  const env = {
+  return {
     REDIS_SENTINELS: servers.sentinels.map(formatAddress).join(','),
     ...(layout.auth !== 'none' && { REDIS_PASSWORD: PASSWORD, REDIS_SENTINEL_PASSWORD: SENTINEL_PASSWORD }),
     ...(username && layout.doctorRunsAs === 'application' && { REDIS_USERNAME: username }),
     ...(layout.durable && { SWITCHMASTER_DURABLE_REPLICAS: String(layout.durable) }),
   }
+}
+
+const askDoctor = async (servers: Servers, layout: Layout): Promise<Verdict> => {
+  const env = doctorEnv(servers, layout)
   const { exitCode, stdout, stderr } = await switchmaster(env, 'doctor', '--json', '--timeout', '9s')
   if (stdout === '') throw new Error(stderr)
   const named = servers.all.reduce((text, server) => text.replaceAll(formatAddress(server), server.name), stdout)
@@ -186,7 +190,7 @@ const runTrial = async (seed: number, layout: Layout, fault: Fault, choose: Choi
   return isOnlyLate && frozenMs > FROZEN_MS ? undefined : trial
 }
 
-const titleOf = ({ durable, isSupervised, mistakes }: Layout): string =>
+export const titleOf = ({ durable, isSupervised, mistakes }: Layout): string =>
   [durable && `durable ${durable}`, isSupervised && 'supervised', mistakes.join('; ') || 'no mistake']
     .filter(Boolean)
     .join('; ')

@@ -1,3 +1,4 @@
+import { testAdvice } from '../advice.js'
 import { testLayouts } from '../trial.js'
 
 /** `LAYOUTS` takes seeds and ranges, as in `7,101-200`. */
@@ -7,3 +8,5 @@ const seeds = (process.env.LAYOUTS ?? '1-100').split(',').flatMap((range) => {
 })
 
 testLayouts({ loss: seeds, restart: seeds })
+// A third of the layouts is enough, because the outage matters more than the layout.
+testAdvice(seeds.filter((_, index) => index % 3 === 0))
