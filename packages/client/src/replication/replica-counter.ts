@@ -53,7 +53,8 @@ const warnWithoutRole = (): void =>
 export const offsetOfWrites = (before: MasterRole, waited: number, after: MasterRole): number => {
   const isStillLinked = ({ address, offset }: ConnectedReplica): boolean =>
     after.replicas.some((replica) => replica.offset >= offset && sameAddress(replica.address, address))
-  const last = after.replicas.toSorted((a, b) => b.offset - a.offset)[waited - 1]
+  const servers = waited - Math.max(before.tools ?? 0, after.tools ?? 0)
+  const last = after.replicas.toSorted((a, b) => b.offset - a.offset)[servers - 1]
   return last && before.replicas.every(isStillLinked) ? Math.min(before.offset, last.offset) : before.offset
 }
 

@@ -43,8 +43,6 @@ export const standingsOf = (
   for (const { address, offset } of withoutStaleLinks(connected)) {
     const twin = unpaired.find(({ announced }) => sameAddress(announced, address))
     if (twin) add(address, offset, twin.priority ?? ask(address)?.priority, twin)
-    // A program such as `redis-cli --replica` has no port, and is no server.
-    else if (address.port === 0) add(address, offset, 0)
     else strangers.push({ address, offset })
   }
 

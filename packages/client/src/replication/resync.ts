@@ -27,8 +27,7 @@ export interface Replication {
 /** Whether a live replica is on its way back to the master. */
 export const isResyncing = ({ connected, known, sinceFailoverMs }: Replication): boolean => {
   const isUp = ({ address }: ConnectedReplica): boolean =>
-    // A backup tool such as `redis-cli --rdb` is listed with port 0.
-    address.port !== 0 && !known.some(({ announced, isDown }) => isDown && sameAddress(announced, address))
+    !known.some(({ announced, isDown }) => isDown && sameAddress(announced, address))
   // A replica that is still loading what it has received is online, and has acknowledged nothing.
   if (connected.some((replica) => isUp(replica) && !(replica.isOnline && replica.offset > 0))) return true
   return sinceFailoverMs < REJOIN_MS && known.filter(({ isDown }) => !isDown).length > connected.length

@@ -1,4 +1,5 @@
 import { type Address, sameAddress } from '../base/address.js'
+import { isServerPort } from '../server/replication.js'
 import { PutAside } from './aside.js'
 
 /** An entry of SENTINEL SENTINELS or SENTINEL REPLICAS, with Redis' field names. */
@@ -122,7 +123,7 @@ export const readAnswer = (replies: readonly Reply[], translate: Translate): Ans
   const [host, port] = asStrings(address?.[1])
   const record = asRecord(master?.[1])
   const claim = { address: readMaster(address, translate), epoch: toNumber(record['config-epoch']) }
-  const listed = asRecords(replicas?.[1]).map((replica) => readReplica(replica, translate))
+  const listed = asReplicaRecords(replicas?.[1]).map((replica) => readReplica(replica, translate))
   // The leader of a failover still has the old master's record here, and another address than in its first answer.
   const isOfClaim = record.ip === host && record.port === port
   return {
@@ -187,3 +188,11 @@ export const asRecord = (reply: unknown): SentinelRecord => {
 }
 
 export const asRecords = (reply: unknown): SentinelRecord[] => (Array.isArray(reply) ? reply.map(asRecord) : [])
+
+/** Reads the reply to SENTINEL REPLICAS. */
+export const asReplicaRecords = (reply: unknown): SentinelRecord[] =>
+  asRecords(reply).filter(({ port }) => isServerPort(port))
+
+/** How many replicas a sentinel knows and leaves out of that reply, because they have `replica-announced no`. */
+export const hiddenCountOf = (master: SentinelRecord, reply: unknown): number =>
+  Math.max(0, toNumber(master['num-slaves']) - (Array.isArray(reply) ? reply.length : 0))

@@ -56,28 +56,39 @@ export interface ConnectedReplica {
   readonly offset: number
 }
 
+/**
+ * A tool that copies a server's data, such as `redis-cli --rdb`, is listed as a replica on port 0, and the sentinels remember
+ * it until they are reset. It is no server, so every parser of a list of replicas leaves it out.
+ */
+export const isServerPort = (port: unknown): boolean => String(port) !== '0'
+
 const REPLICA = /^ip=([^,]+),port=(\d+)(,state=online)?(?:,offset=(\d+))?/
 
 /** A master lists each replica in a field such as `slave0:ip=10.0.0.2,port=6379,state=online,offset=120,lag=0`. */
 export const connectedReplicas = (info: Fields): ConnectedReplica[] =>
   Object.entries(info).flatMap(([name, value]) => {
     const [, host, port, online, offset = 0] = (/^slave\d+$/.test(name) && REPLICA.exec(value)) || []
-    return host ? [{ address: { host, port: Number(port) }, isOnline: Boolean(online), offset: Number(offset) }] : []
+    if (!host || !isServerPort(port)) return []
+    return [{ address: { host, port: Number(port) }, isOnline: Boolean(online), offset: Number(offset) }]
   })
 
 /** A master's reply to ROLE. It lists only the replicas that are online. */
 export interface MasterRole {
   readonly offset: number
   readonly replicas: readonly ConnectedReplica[]
+  /** How many tools on port 0 are online, if any. WAIT counts them like replicas. */
+  readonly tools?: number
 }
 
 /** Takes strings, numbers or buffers. Returns `undefined` if the server is not a master. */
 export const parseMasterRole = (reply: unknown): MasterRole | undefined => {
   const [role, offset, replicas] = Array.isArray(reply) ? reply : []
   if (String(role) !== 'master' || !Array.isArray(replicas)) return undefined
+  const servers = replicas.filter(([, port]: unknown[]) => isServerPort(port))
   return {
     offset: Number(String(offset)),
-    replicas: replicas.map(([host, port, acknowledged]: unknown[]) => ({
+    ...(servers.length < replicas.length && { tools: replicas.length - servers.length }),
+    replicas: servers.map(([host, port, acknowledged]: unknown[]) => ({
       address: { host: String(host), port: Number(String(port)) },
       isOnline: true,
       offset: Number(String(acknowledged)),

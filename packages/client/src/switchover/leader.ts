@@ -1,6 +1,6 @@
 import { type Address, formatAddress, sameAddress } from '../base/address.js'
 import type { MasterAnswer, Reply, SentinelRecord, Translate } from '../sentinels/answer.js'
-import { asRecord, asRecords, hasFlag, questions, readAnswer } from '../sentinels/answer.js'
+import { asRecord, asRecords, hasFlag, hiddenCountOf, questions, readAnswer } from '../sentinels/answer.js'
 import { parseInfo } from '../server/info.js'
 import { inProgress, SwitchoverRefusedError } from './errors.js'
 
@@ -32,7 +32,7 @@ export const leaderQuestions = (name: string): ReadonlyArray<readonly string[]> 
 
 /** Reads the answers of one sentinel. Throws if they are of no use. */
 export const readSentinel = (sentinel: string, replies: readonly Reply[], translate: Translate): SentinelReport => {
-  const [, master, peers, , quorum, state, server] = replies
+  const [, master, peers, replicas, quorum, state, server] = replies
   const answer = readAnswer(replies.slice(0, 4), translate)
   if (answer.type === 'unknown-name') throw new Error('does not monitor the master name')
   const record = asRecord(master?.[1])
@@ -45,7 +45,7 @@ export const readSentinel = (sentinel: string, replies: readonly Reply[], transl
     master: answer.claim.address,
     record,
     peer: asRecords(peers?.[1]).find((peer) => !hasFlag(peer, 's_down')),
-    hiddenCount: Math.max(0, Number(record['num-slaves'] ?? 0) - answer.replicas.length),
+    hiddenCount: hiddenCountOf(record, replicas?.[1]),
     isFailingOver: hasFlag(record, 'failover_in_progress'),
     isInTilt,
     objection: isInTilt ? 'is in TILT mode' : cutOff || quorum?.[0]?.message,

@@ -119,7 +119,7 @@ $({ printf 'SENTINEL %s %s\n' MASTER "$MASTER_NAME" REPLICAS "$MASTER_NAME" SENT
     field ~ /^(notification|client-reconfig)-script$/ { script = field }
     field == "flags" {
       address = " " value["ip"] ":" value["port"]
-      if (/slave/) { listed++; if (!/s_down/) nodes = nodes address }
+      if (/slave/) { listed++; if (!/s_down/ && value["port"] != 0) nodes = nodes address }
       else if (flags == "") { flags = $0; if (!/s_down|disconnected/) nodes = address }
       else if (!/s_down|disconnected/) peers = peers " " value["ip"] "," value["port"] "," value["runid"]
     }

@@ -70,7 +70,7 @@ summarize_info() {
     }
     # REPLICAOF accepts any text as a host name, so separators and wildcards are removed.
     { gsub(/[^0-9A-Za-z_.:,=-]/, ""); field = $1; value = substr($0, length(field) + 2); info[field] = value }
-    field ~ /^slave[0-9]+$/ && /,state=online/ { split(value, part, /[=,]/); online[part[2] ":" part[4]] }
+    field ~ /^slave[0-9]+$/ && /,state=online/ && !/,port=0,/ { split(value, part, /[=,]/); online[part[2] ":" part[4]] }
     field == "role" && value != "master" { split("", seen_at) }
     field == "master_repl_offset" { for (replica in online) { seen_at[replica] = value; replicas = replicas " " replica; count++ } }
     field == "master_port" { master = info["master_host"] ":" value }
@@ -442,6 +442,7 @@ read_replication() {
     case $field:$value in
       role:*) seen_role=$value ;;
       master_link_status:*) seen_link=$value ;;
+      slave*,port=0,*) ;;
       slave*,state=online,*) seen_online=$((seen_online + 1)) ;;
       master_replid:*) seen_replid=$value ;;
       master_repl_offset:*)

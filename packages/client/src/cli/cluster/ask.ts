@@ -1,6 +1,6 @@
 import type { Address } from '../../base/address.js'
 import { reasonOf } from '../../base/excerpt.js'
-import { asRecord, asRecords, questions } from '../../sentinels/answer.js'
+import { asRecord, asRecords, asReplicaRecords, hiddenCountOf, questions } from '../../sentinels/answer.js'
 import type { Commands } from '../../server/exchange.js'
 import { type Fields, numberIn, parseInfo } from '../../server/info.js'
 import type { NodeSeen, SentinelSeen, SentinelWord, Watched } from './observation.js'
@@ -53,7 +53,8 @@ const watchedOf = ([master, record, sentinels, replicas, quorum]: readonly unkno
     // SENTINEL MASTER needs its own permission, so the record may be empty.
     record: { ip, port, ...asRecord(record) },
     sentinels: asRecords(sentinels),
-    replicas: asRecords(replicas),
+    replicas: asReplicaRecords(replicas),
+    hiddenCount: hiddenCountOf(asRecord(record), replicas),
     quorum: textOf(quorum),
   }
 }

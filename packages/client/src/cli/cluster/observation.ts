@@ -62,6 +62,8 @@ export interface Watched {
   readonly record: Fields
   readonly sentinels: readonly Fields[]
   readonly replicas: readonly Fields[]
+  /** How many replicas it knows and does not list (`replica-announced no`). */
+  readonly hiddenCount?: number
   /** The answer to `SENTINEL CKQUORUM`. */
   readonly quorum: string
   /** Whether the failover hook's listener is connected; `undefined` if CLIENT LIST is refused. Only `doctor` asks. */

@@ -2,6 +2,7 @@ import type { Address } from '../../base/address.js'
 import type { TopologyConnector } from '../../connection/connector.js'
 import type { ServerDescription } from '../../server/description.js'
 import { type Fields, parseInfo } from '../../server/info.js'
+import { connectedReplicas } from '../../server/replication.js'
 import { ATTEMPTS } from './node-check.js'
 
 /**
@@ -18,7 +19,7 @@ export const mayHaveRefused = (
   const mayHaveSent = (error: string): boolean => !info || !hasStrictScripts || `errorstat_${error}` in info
   if (replicasBehind === undefined && info?.role !== 'master' && mayHaveSent('READONLY')) return true
   const isAlone =
-    replicasBehind === undefined ? info?.role === 'master' && info.connected_slaves === '0' : !replicasBehind
+    replicasBehind === undefined ? info?.role === 'master' && connectedReplicas(info).length === 0 : !replicasBehind
   return isAlone && hasStrictScripts && server.goodReplicas !== undefined && mayHaveSent('NOREPLICAS')
 }
 

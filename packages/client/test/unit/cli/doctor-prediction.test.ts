@@ -247,7 +247,7 @@ describe('a layout that does not', () => {
   it('names no winner if the sentinels know a replica that they do not list', () => {
     const observation = cluster()
     for (const { seen } of observation.sentinels)
-      if (seen.type === 'answered') Object.assign(seen.watches?.record ?? {}, { 'num-slaves': '3' })
+      if (seen.type === 'answered') Object.assign(seen.watches ?? {}, { hiddenCount: 1 })
     expect(risks(observation)).toEqual(both('unknown'))
   })
 

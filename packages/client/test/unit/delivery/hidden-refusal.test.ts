@@ -16,7 +16,8 @@ it.each([
   { node: 'lost its replicas only after the script', info: ALONE, behind: 1, expected: false },
   { node: 'had no replica right after the script', info: DEMOTED, behind: 0, expected: true },
   { node: 'lost its replicas at some time', info: ALONE, expected: true },
-  { node: 'still has a replica', info: { ...ALONE, connected_slaves: '1' }, expected: false },
+  { node: 'still has a replica', info: { ...ALONE, slave0: 'ip=a,port=6379' }, expected: false },
+  { node: 'has only a backup tool', info: { ...ALONE, slave0: 'ip=a,port=0' }, expected: true },
 ])('a node that $node may have refused a script: $expected', ({ info, behind, version = '7.0.0', expected }) => {
   expect(mayHaveRefused({ abilities: abilitiesOf(version), goodReplicas: 2 }, info, behind)).toBe(expected)
 })

@@ -126,3 +126,16 @@ it('the offset of the writes is that of the last replica that WAIT has counted, 
   expect(offsetOfWrites(role(5, 5), 1, role(5))).toBe(100)
   expect(offsetOfWrites(role(5, 5), 1, role(5, 0))).toBe(100)
 })
+
+it('a tool on port 0 is no replica, and its acknowledgement confirms nothing', () => {
+  const role = parseMasterRole([
+    'master',
+    100,
+    [
+      ['a', '6379', '5'],
+      ['tool', '0', '100'],
+    ],
+  ])
+  expect(role?.replicas).toEqual([{ address: at('a'), isOnline: true, offset: 5 }])
+  expect(role && offsetOfWrites(role, 1, role)).toBe(100)
+})

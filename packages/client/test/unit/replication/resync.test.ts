@@ -12,7 +12,6 @@ it.each([
   ['a replica loads the data', [{ address, isOnline: true, offset: 0 }], known(false), NEVER, true],
   ['a replica has stopped acknowledging', [{ address, isOnline: true, offset: 7 }], known(false), NEVER, false],
   ['a replica has frozen in its resync', [{ address, isOnline: false, offset: 0 }], known(true), NEVER, false],
-  ['a backup is being taken', [{ address: { host: 'tool', port: 0 }, isOnline: false, offset: 0 }], [], NEVER, false],
   ['the old master has not rejoined yet', [], known(false), 9000, true],
   ['the old master has died since', [], known(true), 9000, false],
   ['the old master does not rejoin', [], known(false), 30_000, false],

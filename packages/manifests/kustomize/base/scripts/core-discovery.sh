@@ -103,8 +103,8 @@ sentinel_fact_from() {
       else if (whole) fact = "names " ip ":" port " " sprintf("%.0f", value["config-epoch"]) (value["num-other-sentinels"] == "0" ? " new" : "")
       else fact = refusal != "" ? "refuses " refusal : absent ? "absent" : "silent"
       print "sentinel", name, fact
-      # The first server is the master.
-      if (whole) for (n = 2; n <= servers; n++) print "replica", address[n], (flags[n] == "slave" ? "up" : "down") excluded[n]
+      # The first server is the master. Port 0 stands for a tool such as redis-cli --rdb, which is never counted as a replica.
+      if (whole) for (n = 2; n <= servers; n++) if (address[n] !~ /:0$/) print "replica", address[n], (flags[n] == "slave" ? "up" : "down") excluded[n]
     }'
 }
 
@@ -166,7 +166,7 @@ sentinel_standing() {
       /^sentinel_tilt:0/ { calm = 1 }
       before == "flags" { reached = $0 == "slave"; if (/failover_in_progress/) leads = 1 }
       before == "master-link-status" && reached && $0 == "ok" { linked++ }
-      before == "slave-repl-offset" && value["flags"] !~ /s_down/ {
+      before == "slave-repl-offset" && value["flags"] !~ /s_down/ && value["port"] != 0 {
         replicas = replicas " " value["ip"] ":" value["port"] "," (reached ? value["slave-priority"] : 0) "," $0 "," value["info-refresh"]
       }
       { value[before] = $0; before = $0 }
@@ -193,7 +193,7 @@ online_replicas() {
       return substr($0, RSTART + length(name) + 2, RLENGTH - length(name) - 2)
     }
     /^master_repl_offset:/ { sub(/\r$/, ""); print "goal", substr($0, 20) }
-    /^slave[0-9]+:/ && /state=online/ { print value("ip") ":" value("port"), value("offset") }'
+    /^slave[0-9]+:/ && /state=online/ && !/,port=0,/ { print value("ip") ":" value("port"), value("offset") }'
 }
 
 # replication_position: prints REPLICATION-ID OFFSET.

@@ -43,12 +43,12 @@ groups:
             redis_master_link_up == 0
             unless on (instance) (redis_loading_dump_file == 1 or redis_master_sync_in_progress == 1)
             unless on (namespace, cluster) (
-              count by (namespace, cluster) (redis_connected_slave_offset_bytes)
+              count by (namespace, cluster) (redis_connected_slave_offset_bytes{slave_port!="0"})
               >= count by (namespace, cluster) (
                 redis_master_link_up
                 unless on (instance) (redis_loading_dump_file == 1 unless on (instance) redis_master_sync_in_progress == 1)
               )
-              and on (namespace, cluster) redis_connected_slave_offset_bytes{slave_state="wait_bgsave"}
+              and on (namespace, cluster) redis_connected_slave_offset_bytes{slave_state="wait_bgsave", slave_port!="0"}
             )
           )
           or (redis_master_link_up == 0 and on (namespace, cluster) increase(redis_replica_resyncs_full[1h]) > 5)
@@ -102,8 +102,15 @@ groups:
         for: 2m
         labels: { severity: warning }
         annotations: { summary: The server in a pod does not reply. Check the pod log for the reason. }
+      # A backup tool is listed as a replica on port 0.
       - alert: RedisWritesRefused
-        expr: redis_connected_slaves < 1 and on (instance) redis_instance_info{role="master"}
+        expr: |
+          (
+            redis_connected_slaves < 1
+            or redis_connected_slaves <= on (namespace, cluster, instance) group_left ()
+              count by (namespace, cluster, instance) (redis_connected_slave_offset_bytes{slave_port="0"})
+          )
+          and on (instance) redis_instance_info{role="master"}
         for: 30s
         labels: { severity: critical }
         annotations: { summary: The master has no replica and rejects writes. }

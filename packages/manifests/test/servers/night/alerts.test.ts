@@ -117,6 +117,12 @@ const FAULTS: ReadonlyArray<readonly [alertAndSeverity: string, when: string, af
   ['RedisReplicaNotPromotable warning', 'a priority is 0', 600, { [of('redis-1', 'slave_priority')]: 0 }],
   ['RedisPodWithoutServer warning', 'a server is silent', 120, { ...without('redis-1'), [of('redis-1', 'up')]: 0 }],
   ['RedisWritesRefused critical', 'the master has no replica', 30, { [of('redis-0', 'connected_slaves')]: 0 }],
+  [
+    'RedisWritesRefused critical',
+    "the master's only replica is a backup tool",
+    30,
+    { [of('redis-0', 'connected_slave_offset_bytes', ',slave_port="0"')]: 0 },
+  ],
   ['RedisMemoryNearlyFull warning', 'over nine tenths are used', 300, { [of('redis-0', 'memory_used_bytes')]: 91 }],
   ['RedisWritesLost critical', 'a client reports a loss', STEP_S, { ...REPORTED, [AT_LEAST]: 'rising' }],
   ['RedisWritesLost critical', 'only scripts are lost', STEP_S, { ...REPORTED, [UNREPLICATED]: 'rising' }],

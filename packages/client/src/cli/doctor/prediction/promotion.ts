@@ -37,8 +37,7 @@ export const remainingReplicas = ({ nodes }: Observation, leader: Watched, isLos
     .filter((replica) => !isLost(replica) && takesCommands(replica))
 
 /** The replicas that a sentinel knows and does not list, because they have `replica-announced no`. */
-export const hiddenReplicas = ({ record, replicas }: Watched): number =>
-  Math.max(0, (numberIn(record, 'num-slaves') ?? 0) - replicas.length)
+export const hiddenReplicas = ({ hiddenCount = 0 }: Watched): number => hiddenCount
 
 /** A sentinel's record can be ten seconds old, and is renewed before a promotion. */
 export const priorityOf = (replica: Replica): number =>
