@@ -5,7 +5,7 @@ import { replicationIn } from '../../server/replication.js'
 import { answering, infoOf, isHeldDown, type Observation, recordsOf } from '../cluster/observation.js'
 import { failingOver, followedBy, hasMajority, replicasOf, standingOf } from '../cluster/standing.js'
 import { hasSpoken } from '../cluster/visit.js'
-import { isAnnouncedAsLoopback } from './checks/addresses.js'
+import { isAnnouncedAsLoopback } from './announced-addresses.js'
 
 // Decides whether a fix may be printed in the state that `doctor` sees. It goes by the commands, so it covers every check.
 
@@ -40,7 +40,9 @@ const isEmpty = (info: Fields): boolean => info.role !== undefined && info.loadi
 /** Whether a node may have data that the master lacks, and would lose it in a resync. */
 const mayBeAhead = (observation: Observation, info: Fields, master: Fields): boolean => {
   const [own, masters] = [replicationIn(info), replicationIn(master)]
-  if (isEmpty(info) || own.history === masters.history || hasInherited(masters, own)) return false
+  // A failed resync resets a replica's own offset, and leaves this one.
+  const end = { history: own.history, offset: numberIn(info, 'master_repl_offset') }
+  if (isEmpty(info) || own.history === masters.history || hasInherited(masters, end)) return false
   // A replica that has restarted no longer knows its history, so only the amount of data can be compared.
   const isRejoining = own.hasNeverSynced && followedBy(observation, info) === 'the master'
   return !isRejoining || keysIn(info) > keysIn(master)

@@ -9,8 +9,8 @@ import {
   recordsOf,
   type SentinelSeen,
 } from '../../cluster/observation.js'
+import { isAnnouncedAsLoopback } from '../announced-addresses.js'
 import type { Check } from '../check.js'
-import { isAnnouncedAsLoopback } from './addresses.js'
 import { announce, announceSentinel } from './telling.js'
 
 const isOnlineReplica = (observation: Observation, server: Address): boolean =>
