@@ -17,6 +17,7 @@ x-scripts: &scripts ./scripts:/etc/redis/scripts:ro
 
 x-cluster: &cluster
   REDIS_SENTINELS: 172.28.79.20:26379,172.28.79.21:26379,172.28.79.22:26379
+  REDIS_SENTINEL_MASTER_NAME: ${REDIS_SENTINEL_MASTER_NAME:-}
   REDIS_PASSWORD: ${REDIS_PASSWORD:?set it to the password of the data nodes}
   REDIS_SENTINEL_PASSWORD: ${REDIS_SENTINEL_PASSWORD:?set it to the password of the sentinels}
 

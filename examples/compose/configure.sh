@@ -2,7 +2,7 @@
 # Usage: configure.sh redis|sentinel FILE [--listener]
 #
 # Creates or updates the file that a server starts with. The inputs are redis.conf or sentinel.conf beside this script, the files
-# that it includes, the passwords, and FAILOVER_HOOK (false leaves out the hook).
+# that it includes, the passwords, REDIS_SENTINEL_MASTER_NAME, and FAILOVER_HOOK (false leaves out the hook).
 # --listener says that hook-listener.sh starts the sentinel. Without it, the hook becomes the notification-script.
 # FILE also holds what the server and its operator have saved, so a directive is replaced only if its input has changed. Comments in
 # FILE record the inputs' checksums, so one rename updates both. Without that record, every input counts as changed.
@@ -11,6 +11,9 @@ set -eu
 kind=$1 file=$2 option=${3:-}
 folder=$(cd "$(dirname "$0")" && pwd)
 version=$("${SWITCHMASTER_SERVER:-redis-server}" --version 2>/dev/null || valkey-server --version 2>/dev/null || :)
+master_name=${REDIS_SENTINEL_MASTER_NAME:-mymaster}
+# A sentinel's directives that name no master.
+export GLOBAL_DIRECTIVES='^(announce-|resolve-|deny-|sentinel-|myid|current-epoch)'
 log_prefix="$(date -u +%Y-%m-%dT%H:%M:%SZ) switchmaster configure:"
 
 log() { printf '%s\n' "$log_prefix $*" >&2; }
@@ -38,7 +41,57 @@ with_includes() {
   done
 }
 
-template_sets() { printf '%s\n' "$template" | grep -qiE "^sentinel $1"'[[:space:]]+"?mymaster"?[[:space:]]'; }
+# masters_in TEXT DIRECTIVE-PATTERN: prints the masters for which a sentinel's configuration has such a line.
+masters_in() {
+  printf '%s\n' "$1" | awk -v pattern="^($2)\$" '
+    { directive = tolower($2); gsub(/["\047\r]/, "", $3) }
+    tolower($1) == "sentinel" && directive ~ pattern && directive !~ ENVIRON["GLOBAL_DIRECTIVES"] { print $3 }'
+}
+
+# sets TEXT DIRECTIVE-PATTERN [MASTER-NAME]
+sets() { masters_in "$1" "$2" | grep -qxF -e "${3:-$master_name}"; }
+
+# choose_master_name: a sentinel keeps the name that it was configured with for as long as it monitors that master.
+choose_master_name() {
+  local previous
+  case $master_name in *[[:space:]\"\'\\]*) fail "REDIS_SENTINEL_MASTER_NAME is '$master_name'. Use no spaces, quotes or backslashes." ;; esac
+  previous=$(printf '%s\n' "$saved" | tr -d '\r' | sed -n 's/^# configure\.sh ran for master //p')
+  if [ "${previous:=mymaster}" != "$master_name" ] && sets "$saved" monitor "$previous"; then
+    log "WARNING: kept the name $previous instead of $master_name. Set REDIS_SENTINEL_MASTER_NAME to it, or rename the master" \
+      'with SENTINEL REMOVE and SENTINEL MONITOR, and restart.'
+    master_name=$previous
+  fi
+}
+
+# with_master_name: prints the template. Its lines for mymaster apply to the master's real name, unless that has its own.
+with_master_name() {
+  if sets "$template" monitor mymaster; then printf '%s\n' "$template" && return; fi
+  printf '%s\n' "$template" | awk -v name="$master_name" '
+    { lines[NR] = $0; directive[NR] = tolower($2); gsub(/["\047]/, "", $3) }
+    tolower($1) == "sentinel" && directive[NR] !~ ENVIRON["GLOBAL_DIRECTIVES"] { master[NR] = $3; has[directive[NR], $3] }
+    END {
+      for (i = 1; i <= NR; i++) {
+        line = lines[i]
+        if (master[i] != "mymaster" || name == "mymaster") print line
+        else if (!((directive[i], name) in has) && match(line, /["\047]?mymaster["\047]?/))
+          print substr(line, 1, RSTART - 1) name substr(line, RSTART + RLENGTH)
+      }
+    }'
+}
+
+# check_master_name: a new sentinel would drop the settings of another name, or monitor one master under two.
+check_master_name() {
+  local other
+  other=$(masters_in "$template" '.*' | head -n 1)
+  [ -z "$other" ] || sets "$template" '.*' ||
+    fail "sentinel.conf describes the master $other, not $master_name. Set REDIS_SENTINEL_MASTER_NAME, or rename it there."
+}
+
+# has_own_login: succeeds if the template names a user for the data nodes, and that user's password.
+has_own_login() {
+  if [ "$kind" = sentinel ]; then sets "$template" auth-user && sets "$template" auth-pass; return; fi
+  printf '%s\n' "$template" | grep -qiE '^(master|primary)user ' && printf '%s\n' "$template" | grep -qiE '^(master|primary)auth '
+}
 
 # Later starts ignore MASTER, so a correction could not repair a file that has saved a malformed one.
 check_master() {
@@ -48,9 +101,9 @@ check_master() {
 
 first_role() {
   if [ "$kind" = sentinel ]; then
-    if template_sets monitor; then return; fi
+    if sets "$template" monitor; then return; fi
     check_master
-    echo "sentinel monitor mymaster $MASTER 2"
+    echo "sentinel monitor $master_name $MASTER 2"
   elif [ -n "${MASTER:-}" ]; then
     check_master
     case ${SWITCHMASTER_ADDRESS:-} in "${MASTER% *}" | "${MASTER% *}:${MASTER#* }") ;; *) echo "replicaof $MASTER" ;; esac
@@ -65,10 +118,10 @@ hook() {
   esac
   # The listener gets too few of the events for the script in this variable, so Sentinel runs the hook, which calls it.
   [ -z "$option" ] || [ -n "${SWITCHMASTER_NOTIFICATION_SCRIPT:-}" ] || return 0
-  if template_sets notification-script; then
+  if sets "$template" notification-script; then
     [ -n "$option" ] || log 'WARNING: no failover hook, because sentinel.conf names a script. Move that to SWITCHMASTER_NOTIFICATION_SCRIPT.'
   elif [ -x "$folder/scripts/failover-hook.sh" ]; then
-    printf 'sentinel notification-script mymaster %s\n' "$(quoted "$folder/scripts/failover-hook.sh")"
+    printf 'sentinel notification-script %s %s\n' "$master_name" "$(quoted "$folder/scripts/failover-hook.sh")"
   else
     log "WARNING: no failover hook, because $folder/scripts/failover-hook.sh is missing or not executable."
   fi
@@ -77,15 +130,18 @@ hook() {
 print_inputs() {
   if [ "$kind" = sentinel ]; then
     hook
-    printf '%s\n' "$template" "sentinel auth-pass mymaster $password" "requirepass $sentinel_password"
+    printf '%s\n' "$template"
+    has_own_login || printf '%s\n' "sentinel auth-pass $master_name $password"
+    printf '%s\n' "requirepass $sentinel_password"
   else
-    printf '%s\n' "$template" "requirepass $password" "masterauth $password"
+    printf '%s\n' "$template" "requirepass $password"
+    has_own_login || printf '%s\n' "masterauth $password"
   fi
 }
 
 # merge: reads the inputs, a line "---" and the saved file, and prints the new file.
 merge() {
-  VERSION=${version%% sha=*} LOG_PREFIX=$log_prefix LC_ALL=C awk -v is_new="$is_new" '
+  VERSION=${version%% sha=*} LOG_PREFIX=$log_prefix LC_ALL=C awk -v is_new="$is_new" -v kind="$kind" -v master_name="$master_name" '
     function report(text) { if (!is_new) print ENVIRON["LOG_PREFIX"], text | "cat >&2" }
     function bare(text) { gsub(/^["\047]|["\047]$/, "", text); return text }
     function take_word(word) { match(value, /^[^ \t]*/); word = substr(value, 1, RLENGTH); sub(/^[^ \t]*[ \t]*/, "", value); return bare(word) }
@@ -110,7 +166,7 @@ merge() {
       key = name = value ~ /^#/ ? "" : common_name(take_word())
       if (name == "sentinel") {
         name = common_name(take_word())
-        if (name !~ /^(announce-|resolve-|deny-|sentinel-|myid|current-epoch)/) master = take_word()
+        if (name !~ ENVIRON["GLOBAL_DIRECTIVES"]) master = take_word()
         key = "sentinel " name (master == "" ? "" : " " master)
       }
       if (name ~ /^(user|include|loadmodule)$/) key = key " " take_word()
@@ -184,6 +240,7 @@ merge() {
     }
     $0 == "---" && !in_file { in_file = 1; next }
     in_file && /^# configure\.sh ran for server / { last_server = $6 ""; next }
+    in_file && /^# configure\.sh ran for master / { next }
     in_file && /^# configure\.sh applied / { sum = $4 ""; sub(/^[^0-9]*[0-9]+ /, ""); sub(/\r$/, ""); applied[$0] = sum; next }
     { parse($0) }
     in_file { lines[++line_count] = $0; saved[key] = saved[key] " " bare(value); next }
@@ -195,11 +252,12 @@ merge() {
     }
     END {
       # SENTINEL SET cannot bring back a script after SENTINEL REMOVE, and a file without a record may have the hook.
-      hook = "sentinel notification-script mymaster"
+      hook = "sentinel notification-script " master_name
       if (!(hook in saved) || (last_server == "" && saved[hook] ~ /failover-hook\.sh$/)) applied[hook] = "unknown"
       if (last_server == "") for (key in saved) if (!(key in wanted || key in applied)) adopt(key)
       for (key in applied) if (!(key in wanted)) decide(key)
       print "# configure.sh ran for server", server
+      if (kind == "sentinel" && master_name != "mymaster") print "# configure.sh ran for master", master_name
       for (i = 1; i <= key_count; i++) {
         decide(keys[i])
         print "# configure.sh applied", checksum(wanted[keys[i]]), keys[i]
@@ -223,8 +281,14 @@ case $option in '' | --listener) ;; *) fail "unknown option '$option'. The only 
 password=$(quoted "$REDIS_PASSWORD")
 sentinel_password=$(quoted "$REDIS_SENTINEL_PASSWORD")
 template=$(with_includes "$folder/$kind.conf" 0)
+if [ -s "$file" ]; then is_new=0 saved=$(cat "$file"); else is_new=1 saved=''; fi
+if [ "$kind" = sentinel ]; then
+  choose_master_name
+  template=$(with_master_name)
+  [ "$is_new" = 0 ] || check_master_name
+fi
 inputs=$(print_inputs)
-if [ -s "$file" ]; then is_new=0 saved=$(cat "$file"); else is_new=1 saved=$(first_role); fi
+[ "$is_new" = 0 ] || saved=$(first_role)
 merged=$(printf '%s\n' "$inputs" --- "$saved" | merge)
 [ "$merged" != "$saved" ] || exit 0
 

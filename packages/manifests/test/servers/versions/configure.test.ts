@@ -198,3 +198,52 @@ test('a sentinel needs no MASTER if sentinel.conf names the master', async () =>
   await sentinel.restart(() => rmSync(sentinel.file))
   expect(await sentinel.ask('SENTINEL GET-MASTER-ADDR-BY-NAME mymaster')).toEqual(MASTER.split(' '))
 })
+
+test.each([
+  ['the shipped file', (text: string) => text],
+  ['a renamed file', (text: string) => text.replaceAll('mymaster', 'orders')],
+  ['its own monitor line', (text: string, master?: string) => `sentinel monitor orders ${master} 2\n${text}`],
+])('a sentinel monitors only REDIS_SENTINEL_MASTER_NAME, with the settings of %s', async (_, change) => {
+  await using servers = new Servers()
+  const sentinel = await startConfigured(servers, 'sentinel')
+  const masters = async () => (await sentinel.ask('SENTINEL MASTERS')) as string[][]
+  const expected = [expect.stringMatching(/^name,orders,.*down-after-milliseconds,2500,.*failover-hook\.sh/)]
+  writeFileSync(sentinel.template, change(read(sentinel.template), sentinel.env.MASTER))
+  sentinel.env.REDIS_SENTINEL_MASTER_NAME = 'orders'
+  await sentinel.restart(() => rmSync(sentinel.file))
+  expect((await masters()).map(String)).toEqual(expected)
+
+  sentinel.env.REDIS_SENTINEL_MASTER_NAME = ''
+  expect(await sentinel.restart()).toContain('kept the name orders')
+  expect((await masters()).map(String)).toEqual(expected)
+  expect(read(sentinel.file)).toMatch(/^sentinel auth-pass orders /m)
+})
+
+test('a sentinel keeps the name that it monitors, and a new one refuses a file for another name', async () => {
+  await using servers = new Servers()
+  const sentinel = await startConfigured(servers, 'sentinel')
+  const before = read(sentinel.file)
+  sentinel.env.REDIS_SENTINEL_MASTER_NAME = 'orders'
+  expect(sentinel.configure()).toContain('kept the name mymaster')
+  expect(read(sentinel.file)).toBe(before)
+
+  rmSync(sentinel.file)
+  edit(sentinel.template, /mymaster/g, 'billing')
+  expect(sentinel.attempt()).toMatchObject({ status: 2, stderr: expect.stringContaining('master billing, not orders') })
+})
+
+test.each([
+  ['redis', 'masteruser', 'masterauth'],
+  ['sentinel', 'sentinel auth-user mymaster', 'sentinel auth-pass mymaster'],
+] as const)('%s uses REDIS_PASSWORD for its own user only if that has no password', async (kind, user, password) => {
+  await using servers = new Servers()
+  const server = await startConfigured(servers, kind)
+  const passwords = () => read(server.file).match(new RegExp(`(?<=^${password} ).*`, 'gm'))
+  server.env.REDIS_PASSWORD = 'shared'
+  appendFileSync(server.template, `${user} replication\n`)
+  server.configure()
+  expect(passwords()).toEqual(['"shared"'])
+  appendFileSync(server.template, `${password} own\n`)
+  server.configure()
+  expect(passwords()).toEqual(['own'])
+})
