@@ -15,6 +15,7 @@ switch_reply=''         # Its reply to SENTINEL FAILOVER.
 switch_target=''        # The address of the replica that it will choose, if that is known.
 switch_candidates=''    # The addresses of the replicas that it may choose.
 switch_absent=''        # Replicas that the master still lists, although they are silent and cannot be promoted.
+switch_aliases=''       # ADDRESS SENTINEL'S-ADDRESS for each replica that the master lists under another address than the sentinel.
 switch_new=''           # The address of the new master.
 switch_new_info=''      # Its INFO replication after the promotion.
 switch_other_masters='' # Other nodes that still have the master role.
@@ -142,10 +143,12 @@ master_is_reported() { [ -n "$switch_named" ] || { switch_named=$(named_master) 
 # Sentinel prefers the lower priority, then the higher offset of any history (compareSlavesForPromotion in sentinel.c). A follower
 # that is stopping has priority 0, and is a straggler until the sentinel has seen that. A silent follower is awaited too.
 has_eligible_replica() {
-  local priorities
-  switch_old_info=$(ask_old_master INFO replication) switch_absent=''
+  local listed priorities
+  switch_old_info=$(ask_old_master INFO replication) switch_absent='' switch_aliases=''
+  listed=$(ask_sentinel "$switch_sentinel" SENTINEL REPLICAS "$MASTER_NAME")
+  switch_aliases=$(replica_aliases "$listed")
   priorities=$(replica_priorities)
-  switch_absent=$(ask_sentinel "$switch_sentinel" SENTINEL REPLICAS "$MASTER_NAME" |
+  switch_absent=$(printf '%s\n' "$listed" |
     PRIORITIES=$priorities awk -v patient="$(($(date +%s) - switch_step_began < 3))" '
       BEGIN { for (n = split(ENVIRON["PRIORITIES"], word); n > 0; n -= 2) own[word[n - 1]] = word[n] }
       function beats(a, b) { return !priority[b] || priority[a] < priority[b] || (priority[a] == priority[b] && offset[a] > offset[b]) }
@@ -163,6 +166,17 @@ has_eligible_replica() {
       }')
 }
 
+# replica_aliases SENTINEL-REPLICAS-REPLY: prints switch_aliases, by run ID. A sentinel may report the address of a replica that announces
+# a host name, or the reverse.
+replica_aliases() {
+  local replica
+  for replica in $(connected_replicas); do
+    case $1 in *"${NEWLINE}ip$NEWLINE${replica%:*}${NEWLINE}port$NEWLINE${replica##*:}$NEWLINE"*) continue ;; esac
+    printf '%s\n' "$1" | awk -v replica="$replica" -v id="$(run_id_from ask_node "$replica")" "$READ_SENTINEL"'
+      field == "flags" && !/s_down/ && id != "" && value["runid"] == id "" { print replica, value["ip"] ":" value["port"] }' &
+  done
+}
+
 # replica_priorities: asks all connected replicas in parallel, and prints ADDRESS PRIORITY or ADDRESS silent for each.
 replica_priorities() {
   local replica
@@ -173,8 +187,13 @@ replica_priorities() {
   done
 }
 
-# present_replicas: prints online_replicas of the old master, without the absent ones.
-present_replicas() { printf '%s\n' "$switch_old_info" | online_replicas | awk -v absent=" $switch_absent" '!index(absent, " " $1 " ")'; }
+# present_replicas: prints online_replicas of the old master under the sentinel's addresses, without the absent ones.
+present_replicas() {
+  printf '%s\n' "$switch_old_info" | online_replicas | ALIASES=$switch_aliases awk -v absent=" $switch_absent" '
+    BEGIN { for (n = split(ENVIRON["ALIASES"], word); n > 0; n -= 2) alias[word[n - 1]] = word[n] }
+    $1 in alias { $1 = alias[$1] }
+    !index(absent, " " $1 " ")'
+}
 
 # connected_replicas [OFFSET]: prints their addresses, except for those that have acknowledged this offset. Only connected replicas
 # are asked under the pause, because a node that is gone may be silent for a second, while clients wait.

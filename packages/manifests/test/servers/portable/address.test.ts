@@ -20,3 +20,13 @@ test("the supervisor refuses to start a new node with the master's address", asy
     stdout: expect.stringContaining(`another server is running at ${host}:${port}`),
   })
 })
+
+test('a master switches over if its replicas announce host names, and the sentinels report addresses', async () => {
+  await using cluster = await start({
+    config: { 'replica-announce-ip': 'localhost' },
+    sentinelConfig: { 'sentinel resolve-hostnames': 'yes' },
+  })
+  const { master } = cluster
+  await cluster.stop(master)
+  expect(await master.log()).toContain('switched over to 127.0.0.1:')
+})

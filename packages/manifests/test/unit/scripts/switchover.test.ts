@@ -143,6 +143,7 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
       command,
       LIBRARIES,
       `ask_sentinel() { cat; }
+      ask_node() { :; }
       ask_old_master() { printf '%s' "$INFO_TEXT"; }
       replication_of() { case $1 in *.11:*) echo slave_priority:100 ;; *) ${own ? `echo slave_priority:${own}` : ':'} ;; esac; }
       date() { echo ${seconds}; }
