@@ -110,7 +110,8 @@ while :; do
   before=$verdict
   if [ -n "$chosen" ] && sentinel_is_admitted "$chosen" && addresses_agree "$trial_facts"; then
     log "starting without saved state: the master is $rest"
-    run_sentinel "$chosen" /nonexistent
+    epochs_after_removal "$chosen" "$RUN_DIR/past.conf" "$trial_facts" >"$RUN_DIR/epochs.conf"
+    run_sentinel "$chosen" "$RUN_DIR/epochs.conf"
   fi
   sleep 0.5
 done

@@ -2,7 +2,7 @@
 # What a sentinel knows: its first master, its configuration, and the repair of what it has got wrong.
 # Needs core-discovery.sh, which describes the facts, core-copies.sh and redis-conf.sh.
 
-# The other master that the sentinels reported at the last restart_if_outvoted.
+# The other master that the sentinels reported at the last restart_if_outvoted, or "unknown" if this sentinel had none.
 sentinel_outvoted_by=''
 # The last turn in which forget_removed_pods ran.
 sentinel_forget_turn=''
@@ -218,19 +218,34 @@ outvoting_master() {
   [ -z "$(name_of "$other")" ] || echo "$other"
 }
 
-# restart_if_outvoted: acts at the second call in a row, because a sentinel may just be the last to hear of a failover.
+# restart_if_outvoted: also restarts a sentinel that knows no master, as after SENTINEL REMOVE. It acts at the second call in a row,
+# because a sentinel may just be the last to hear of a failover, and SENTINEL MONITOR may follow.
 restart_if_outvoted() {
-  local named
+  local named reason
   # shellcheck disable=SC2046 # sentinel NAME names ADDRESS EPOCH
   set -- $(sentinel_fact "$SELF")
   # The fact is empty if the pod had no memory left for the request.
-  [ "${3:-}" = names ] || return 0
-  named=$(outvoting_master "$4" "$5" "$(gather sentinels)")
+  case ${3:-} in
+    names) named=$(outvoting_master "$4" "$5" "$(gather sentinels)") reason="the other sentinels report $named as master, not $4" ;;
+    unknowing) named=unknown reason="this sentinel no longer monitors $MASTER_NAME" ;;
+    *) return 0 ;;
+  esac
   if [ -n "$named" ] && [ "$named" = "$sentinel_outvoted_by" ]; then
-    log "restarting: the other sentinels report $named as master, not $4"
+    log "restarting: $reason"
     ask_self SHUTDOWN
   fi
   sentinel_outvoted_by=$named
+}
+
+# epochs_after_removal MASTER-ADDRESS STATE-FILE FACTS: prints the state that is left after SENTINEL REMOVE. Pods and clients compare
+# epochs, so those must not start at 0 again. If no sentinel can tell the master's epoch, the current one takes its place. That
+# overrules any absent sentinel, so a majority of the pods must use this master.
+epochs_after_removal() {
+  echo "$3" | awk -v master="$1" -v name="$MASTER_NAME" -v pods="$REPLICAS" '
+    $1 == "sentinel" && $2 == "current-epoch" { epoch = $3; print }
+    $1 == "sentinel" && $3 == "names" { known = 1 }
+    $1 == "redis" && $4 == "serves" && ($5 == "master" ? $3 : $9) == master { votes++ }
+    END { if (epoch != "" && !known && 2 * votes > pods + 0) print "sentinel config-epoch", name, epoch }' "$2" -
 }
 
 # --- Removed pods ---

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { until } from '../../../../e2e/src/base/wait.js'
 import { freePorts } from '../../../../e2e/src/clusters/local/ports.js'
+import { fields } from '../../../../e2e/src/clusters/observe.js'
 import { ScriptedCluster } from '../scripted-cluster.js'
 import type { ScriptedPod } from '../scripted-pod.js'
 
@@ -20,6 +21,27 @@ test('a sentinel that goes back to a master which is gone, at the epoch of the o
   expect(mistaken.output()).toContain(
     `the saved master is 127.0.0.1:${nowhere}, but the other sentinels report 127.0.0.1:${master.port}`,
   )
+})
+
+test('sentinels that have all removed the master restart with it, and with its epoch', {
+  timeout: 240_000,
+}, async () => {
+  await using cluster = await ScriptedCluster.prepare({ 'down-after-ms': '5000' })
+  for (const pod of cluster.pods) pod.start()
+  const first = await cluster.healthy()
+  const [leader] = cluster.sentinels as [ScriptedPod]
+  await expect.poll(() => leader.ask('SENTINEL', 'FAILOVER', 'mymaster'), { timeout: 30_000 }).toBe('OK')
+  await expect.poll(async () => (await cluster.master()).name, { timeout: 30_000 }).not.toBe(first.name)
+  const master = await cluster.healthy()
+  for (const sentinel of cluster.sentinels) await sentinel.ask('SENTINEL', 'REMOVE', 'mymaster')
+  for (const sentinel of cluster.sentinels) {
+    await expect.poll(() => sentinel.output(), { timeout: 120_000 }).toContain('no longer monitors mymaster')
+    await sentinel.ended()
+    sentinel.start()
+  }
+  expect(await cluster.healthy()).toBe(master)
+  const epoch = async () => fields(await leader.ask('SENTINEL', 'MASTER', 'mymaster'))['config-epoch']
+  await expect.poll(epoch, { timeout: 30_000 }).toBe('1')
 })
 
 test('sentinels whose master is known by a name that leads nowhere start, and promote another one', async () => {

@@ -34,12 +34,27 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
       shell(
         command,
         ['sentinel-state'],
-        `SELF=sentinel-0; log() { :; }; ask_self() { echo "$1"; }; gather() { :; }; outvoting_master() { echo ${NEW}; }
+        `SELF=sentinel-0 MASTER_NAME=mymaster; log() { :; }; ask_self() { echo "$1"; }; gather() { :; }; outvoting_master() { echo ${NEW}; }
         sentinel_fact() { echo '${fact}'; }
         ${'restart_if_outvoted; '.repeat(times)}`,
       )
     expect(looks('', 2)).toBe('')
     expect(looks(names(0, OLD, 7), 1)).toBe('')
     expect(looks(names(0, OLD, 7), 2)).toBe('SHUTDOWN\n')
+    expect(looks('sentinel sentinel-0 unknowing', 1)).toBe('')
+    expect(looks('sentinel sentinel-0 unknowing', 2)).toBe('SHUTDOWN\n')
+  })
+
+  const pods = [`redis redis-0 ${NEW} serves master 1 9 - -`, `redis redis-1 ${OLD} serves slave 1 9 up ${NEW}`]
+  test.each([
+    ['a majority of the pods uses the master', pods, 'sentinel config-epoch mymaster 7\n'],
+    ['only a minority does', pods.slice(0, 1), ''],
+    ['another sentinel knows the master', [...pods, names(1, NEW, 5)], ''],
+  ])('the epochs after a removal, if %s', (_title, facts, expected) => {
+    const text = `MASTER_NAME=mymaster REPLICAS=3 file=$(mktemp); trap 'rm "$file"' EXIT
+      echo 'sentinel current-epoch 7' >"$file"; epochs_after_removal ${NEW} "$file" "$(cat)"`
+    expect(shell(command, ['sentinel-state'], text, { input: facts.join('\n') })).toBe(
+      `sentinel current-epoch 7\n${expected}`,
+    )
   })
 })
