@@ -14,8 +14,10 @@ start_server() {
   # INFO shows the path as it is spelled here, and doctor recognizes a supervised server by the prefix.
   case $conf in /*) conf=/./.$conf ;; *) conf=/./.$PWD/$conf ;; esac
   trap 'server_stopping=yes' TERM INT
+  # A descriptor still identifies the folder after a cleaner of temporary files has deleted it.
+  exec 8<"$RUN_DIR"
   # shellcheck disable=SC2086 # one word or none
-  $ENTRYPOINT "$SERVER" "$conf" "$@" 9<"$RUN_DIR" &
+  $ENTRYPOINT "$SERVER" "$conf" "$@" 9<&8 8<&- &
   server_pid=$!
   cancel_children_after_failovers "$conf" &
   track_position &
@@ -83,7 +85,7 @@ find_server_children() {
   for descriptor in /proc/[0-9]*/fd/9; do
     pid=${descriptor#/proc/} && pid=${pid%%/*}
     # shellcheck disable=SC3013 # dash and BusyBox have -ef
-    if [ "$pid" != "$server_pid" ] && [ "$descriptor" -ef "$RUN_DIR" ]; then REPLY="$REPLY $pid"; fi
+    if [ "$pid" != "$server_pid" ] && [ "$descriptor" -ef /proc/self/fd/8 ]; then REPLY="$REPLY $pid"; fi
   done
   [ -n "$REPLY" ]
 }

@@ -91,7 +91,7 @@ read_settings() {
   # The server would not start either.
   ! conf_value unreadable || fail "cannot read $REPLY, which $CONF includes."
   use_data_settings
-  DATA_DIR=$data_folder STATE_DIR=$data_folder/.switchmaster
+  DATA_DIR=$data_folder
   [ -d "$DATA_DIR" ] || fail "the data folder $DATA_DIR does not exist."
   conf_password
   host_node_user=${REDIS_USERNAME:-} host_node_password=${REDIS_PASSWORD:-$REPLY}
@@ -109,6 +109,44 @@ read_settings() {
   parse_address "$SELF" "${host_address##*:}" ||
     fail "SWITCHMASTER_ADDRESS is '$SELF'. Set it to this node's address as the sentinels report it, such as 10.0.0.1:6379."
   SELF=$REPLY
+}
+
+# --- Folders ---
+
+# choose_state_folder: sets STATE_DIR. Several nodes may share a data folder, so the file "owner" describes the node that uses each state
+# folder. The operator may change any part of that description, so one that still matches is enough.
+choose_state_folder() {
+  local address files conf number=1 own_files="$data_rdb $data_aof_folder/$data_aof" own_conf owner
+  own_conf=$(readlink -f "$CONF")
+  owner=$SELF$NEWLINE$own_files$NEWLINE$own_conf
+  for STATE_DIR in "$DATA_DIR"/.switchmaster*; do
+    { read -r address && read -r files && read -r conf; } 2>/dev/null <"$STATE_DIR/owner" || continue
+    if [ "$conf" = "$own_conf" ] || [ "$address" = "$SELF" ] || { [ "$files" = "$own_files" ] && [ ! -e "$conf" ]; }; then
+      [ "$address$NEWLINE$files$NEWLINE$conf" = "$owner" ] || write_state owner "$owner"
+      return
+    fi
+  done
+  STATE_DIR=$DATA_DIR/.switchmaster
+  until claim_state_folder "$owner"; do STATE_DIR=$DATA_DIR/.switchmaster-$((number += 1)); done
+}
+
+# claim_state_folder OWNER: fails if another node uses STATE_DIR. Of two that start together, only one can create the file.
+claim_state_folder() {
+  mkdir -p "$STATE_DIR" || { log "WARNING: cannot write to $DATA_DIR" && return; }
+  # State without an owner is another node's if it records a file that exists beside this node's own.
+  recorded_kind
+  if [ "$REPLY" = renamed ] && { has_content aof || has_content rdb; }; then
+    read_line "$STATE_DIR/source"
+    [ ! -e "$DATA_DIR/$REPLY" ] || return 1
+  fi
+  (set -C && printf '%s\n' "$1" >"$STATE_DIR/owner") 2>/dev/null && return
+  [ ! -s "$STATE_DIR/owner" ] && { rm -f "$STATE_DIR/owner" || :; }
+}
+
+# ensure_run_folder: a cleaner of temporary files may delete the folder after some days, and another user could then take its name.
+ensure_run_folder() {
+  # shellcheck disable=SC3067 # dash and BusyBox have -O
+  [ -O "$RUN_DIR" ] || RUN_DIR=$(mktemp -d || mktemp -d -p /dev/shm) || fail 'cannot create a temporary folder. Set TMPDIR.'
 }
 
 # --- A backup on a former master ---
@@ -176,6 +214,7 @@ report_unloadable_files() {
   local appendonly=no
   may_request_failover && has_data || return 0
   [ "$data_persistence" != aof ] || appendonly=yes
+  ensure_run_folder
   trap 'stop_offline_server; exit 1' TERM INT
   try_loading "$(conversion_settings "$data_folder")" "appendonly $appendonly" 'auto-aof-rewrite-percentage 0'
   is_damaged || return 0
@@ -189,14 +228,17 @@ report_unloadable_files() {
 [ $# = 1 ] || fail 'usage: supervise.sh /path/to/redis.conf'
 read_settings
 ! node_replies "$host_address" || fail "a server is already running at $host_address. Stop it first."
+choose_state_folder
+data_conversion=.converting${STATE_DIR##*/.switchmaster}
 # A new node would mistake that server's role for its own. A restart skips this query, which can take a second behind NAT.
 [ -e "$STATE_DIR/started" ] || [ -z "$(run_id_from ask_node "$SELF")" ] ||
   fail "another server is running at $SELF. Set SWITCHMASTER_ADDRESS to this node's own address."
-mkdir -p "$STATE_DIR" || log "WARNING: cannot write to $DATA_DIR"
-RUN_DIR=$(mktemp -d || mktemp -d -p /dev/shm) || fail 'cannot create a temporary folder. Set TMPDIR.'
+RUN_DIR=''
+ensure_run_folder
 trap 'rm -rf "$RUN_DIR"' EXIT
 trap 'stop_offline_server; log "terminated before the server started"; exit 0' TERM INT
 prepare_start
+ensure_run_folder
 
 # The file may not have taken the role, as on a full disk.
 configured_master

@@ -4,6 +4,8 @@
 
 # The settings dir, dbfilename, appendfilename and appenddirname.
 data_folder=${DATA_DIR:-} data_rdb=dump.rdb data_aof=appendonly.aof data_aof_folder=appendonlydir
+# The temporary file or folder of a conversion. Nodes that share a data folder have different ones.
+data_conversion=.converting
 # How the server keeps its data: aof, rdb or none. Without persistence, it still loads a snapshot that it finds.
 data_persistence=''
 # Set if the AOF has every acknowledged write, which needs appendfsync always.
@@ -154,7 +156,7 @@ convert_persistence() {
   load_conf "$1"
   use_data_settings
   # A conversion that was killed leaves this behind, and appendonly may have been changed back since.
-  rm -rf "$data_folder/.converting"
+  rm -rf "$data_folder/$data_conversion"
   [ "$data_persistence" != aof ] || loaded=aof other=rdb
   recorded_kind && recorded=$REPLY
   check_data_is_visible "$loaded" "$recorded" || return 1
@@ -217,12 +219,12 @@ run_conversion() {
       'or change appendonly'
   fi
   stop_offline_server
-  rm -rf "$data_folder/.converting"
+  rm -rf "$data_folder/$data_conversion"
   [ -z "$error" ]
 }
 
 rdb_to_aof() {
-  local work="$data_folder/.converting" result="$data_aof_folder"
+  local work="$data_folder/$data_conversion" result="$data_aof_folder"
   mkdir "$work" && ln -s "../$data_rdb" "$work/$data_rdb" || return 1
   start_offline_server "$(conversion_settings "$work")" 'appendonly no'
   await_offline_load && write_offline_aof || return 1
@@ -232,9 +234,9 @@ rdb_to_aof() {
 }
 
 aof_to_rdb() {
-  start_offline_server "$(conversion_settings "$data_folder")" 'appendonly yes' 'auto-aof-rewrite-percentage 0' 'dbfilename .converting'
+  start_offline_server "$(conversion_settings "$data_folder")" 'appendonly yes' 'auto-aof-rewrite-percentage 0' "dbfilename $data_conversion"
   await_offline_load && write_offline_rdb || return 1
-  set_aside "$data_rdb" && mv "$data_folder/.converting" "$data_folder/$data_rdb" && sync "$data_folder"
+  set_aside "$data_rdb" && mv "$data_folder/$data_conversion" "$data_folder/$data_rdb" && sync "$data_folder"
 }
 
 # conversion_settings FOLDER: prints only those of the loaded settings that affect reading and writing the data. The others could make

@@ -1,4 +1,4 @@
-import { appendFileSync, readdirSync, writeFileSync } from 'node:fs'
+import { appendFileSync, readdirSync, readlinkSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { openLink } from '../../../../e2e/src/clusters/link.js'
@@ -44,6 +44,16 @@ test.each(['BGSAVE', ...atNight('BGREWRITEAOF')])(
     expect(temporaryFiles()).toContain('temp-20270101.rdb')
   },
 )
+
+test("a crashed master's child is ended after the supervisor's temporary folder was deleted", async (ctx) => {
+  if (process.platform !== 'linux') ctx.skip('needs /proc')
+  await using cluster = await start()
+  const { master } = cluster
+  rmSync(readlinkSync(`/proc/${master.pid}/fd/9`), { recursive: true })
+  await startChild(cluster, 'BGSAVE')
+  await cluster.kill(master)
+  expect(await cluster.command(await successorOf(cluster, master), 'GET', 'key')).toBe('kept')
+})
 
 test('a failover during a snapshot disconnects the clients of the old master', async () => {
   await using cluster = await start()
