@@ -99,15 +99,22 @@ report_missing_conf() {
   done
 }
 
-# pause_early: runs on the leader 100 to 200 ms before the promotion, which leaves no time to ask the sentinel. Its configuration
-# file shows a vote that has led to no new master yet.
-pause_early() {
-  local voted_at reply
-  conf_value monitor
-  [ "${REPLY% *}" = "${old_master%:*} ${old_master##*:}" ] || { log "no early pause: $old_master is no longer the master"; return; }
+# has_open_vote: succeeds if the sentinel's file shows a vote that has led to no new master yet. A requested failover runs without a
+# vote if that of another master raises the epoch at the same moment.
+has_open_vote() {
+  local voted_at
   conf_value leader-epoch 0 && voted_at=$REPLY
   conf_value config-epoch 0
-  [ "$voted_at" -gt "$REPLY" ] || { log "no early pause: the sentinel's file shows no open election"; return; }
+  [ "$voted_at" -gt "$REPLY" ]
+}
+
+# pause_early: runs on the leader 100 to 200 ms before the promotion, so it asks the sentinel only if the file shows no election.
+pause_early() {
+  local reply
+  conf_value monitor
+  [ "${REPLY% *}" = "${old_master%:*} ${old_master##*:}" ] || { log "no early pause: $old_master is no longer the master"; return; }
+  has_open_vote || ask_sentinel "$host_address" SENTINEL MASTER "$MASTER_NAME" | grep -q failover_in_progress ||
+    { log 'no early pause: the sentinel runs no failover'; return; }
   reply=$(ask_old_master CLIENT PAUSE "$pause_ms" WRITE)
   case $reply in
     OK) ;;
@@ -116,11 +123,16 @@ pause_early() {
   esac
 }
 
-# keep_pause_ready: runs until the sentinel exits. Starting redis-cli with TLS can take longer than Sentinel takes to promote, so this
-# keeps one connected to the current master. If it fails, pause_early still runs.
+# keep_pause_ready: runs for as long as the sentinel monitors the master. Starting redis-cli with TLS can take longer than Sentinel takes
+# to promote, so this keeps one connected to the current master. If it fails, pause_early still runs.
 keep_pause_ready() (
+  set -- +elected-leader +switch-master
+  # A forbidden channel would fail the whole subscription. A sentinel publishes only hellos, so this just tests the permission.
+  case $(ask_sentinel "$host_address" PUBLISH -monitor '') in NOPERM*) ;; *) set -- "$@" -monitor ;; esac
   ASK_TIMEOUT=none
-  ask_sentinel "$host_address" SUBSCRIBE +elected-leader +switch-master | while read -r _; do
+  { ask_sentinel "$host_address" SUBSCRIBE "$@" & } | while read -r text; do
+    # Of the events that end pause_commands, only -monitor has such a text.
+    case $text in "master $MASTER_NAME "*) break ;; esac
     # The master and its password may have changed.
     set_up
     conf_value monitor
@@ -137,12 +149,13 @@ send_pauses() {
   done
 }
 
-# pause_commands "HOST PORT": reads Sentinel's events up to the next +switch-master, and prints the commands for that master.
+# pause_commands "HOST PORT": reads Sentinel's events up to the next +switch-master or -monitor, and prints the commands for that master.
 pause_commands() {
   local line previous=''
   # Whatever waits for a master's clients to leave knows a sentinel's connections by their names.
   echo 'CLIENT SETNAME sentinel-hook-cmd'
-  while read -r line && [ "$previous $line" != 'message +switch-master' ]; do
+  while read -r line; do
+    case "$previous $line" in 'message +switch-master' | 'message -monitor') return ;; esac
     # If the connection was closed, the first command fails and the second reconnects.
     [ "$line" != "master $MASTER_NAME $1" ] || { echo "CLIENT PAUSE $pause_ms WRITE" && echo "CLIENT PAUSE $pause_ms WRITE"; }
     previous=$line
@@ -158,6 +171,8 @@ lead() {
     "$new_master"/* | "$old_master"/*failover_in_progress*) ;;
     *) log "not repointing: the failover to $new_master is no longer in progress"; return ;;
   esac
+  # No command shows the epoch of a failover without a vote. The current one is at least as new.
+  if [ "$view_master" = "$old_master" ] && [ "$view_own_epoch" -le "$view_epoch" ] && ! has_open_vote; then view_own_epoch=$(current_epoch); fi
   # Only a user's script needs the leader's own events, and only the leader knows the renamed commands.
   is_from_listener || [ "$view_script${SWITCHMASTER_NOTIFICATION_SCRIPT:-}" != notification-script ] || view_script=''
   ! conf_value rename-command || view_script=rename-command
@@ -224,6 +239,7 @@ handle() {
       MASTER_NAME=$3 old_master=${4:-}:${5:-}
       set_up
       check_installation
+      is_from_listener || { . "$SCRIPTS/core-election.sh" && shorten_polls "$host_address"; }
       if [ -n "$host_tls" ]; then keep_pause_ready & fi
       ;;
   esac

@@ -3,7 +3,7 @@ import { tail } from '../base/text.js'
 import { until } from '../base/wait.js'
 import type { Cluster, ClusterNode, HealthOptions } from './cluster.js'
 import { type ClusterView, problemsOf } from './health.js'
-import { observe } from './observe.js'
+import { fields, observe } from './observe.js'
 
 /** How often sentinels ask for INFO and announce themselves: as Redis has it, or ten times a second. */
 export type Tempo = 'normal' | 'fast'
@@ -40,6 +40,27 @@ export const setTempo = async (
   await Promise.allSettled(commands)
 }
 
+/** Sets the fast tempo, and returns a function that restores each sentinel's own, which the server scripts may have shortened. */
+const hurrySentinels = async (
+  ask: Cluster['command'],
+  sentinels: readonly ClusterNode[],
+): Promise<() => Promise<void>> => {
+  const running = () => sentinels.filter((sentinel) => sentinel.state === 'running')
+  const infoPeriodOf = async (sentinel: ClusterNode) =>
+    Number(fields(await ask(sentinel, 'SENTINEL', 'DEBUG'))['INFO-PERIOD'])
+  const own = new Map<ClusterNode, number>()
+  await Promise.allSettled(running().map(async (sentinel) => own.set(sentinel, await infoPeriodOf(sentinel))))
+  await setTempo(ask, sentinels, 'fast')
+  const restore = async (sentinel: ClusterNode): Promise<void> => {
+    const { fast, normal } = PERIODS_MS
+    // A listener that has started meanwhile has set its own period.
+    const periods = [await infoPeriodOf(sentinel).catch(() => undefined), own.get(sentinel)]
+    const info = periods.find((period) => period && period !== fast.info) ?? normal.info
+    await ask(sentinel, 'SENTINEL', 'DEBUG', 'INFO-PERIOD', info, 'PUBLISH-PERIOD', normal.publish)
+  }
+  return async () => void (await Promise.allSettled(running().map(restore)))
+}
+
 const describeLogs = async (cluster: Cluster): Promise<string> => {
   const logs = [...cluster.nodes, ...cluster.sentinels].map(
     async (node) => `  ${node.name} (${node.state}):\n${tail(await node.log(), 8)}`,
@@ -59,10 +80,13 @@ export const waitUntilHealthy = async (
   const ask: Cluster['command'] = (node, name, ...args) => cluster.command(node, name, ...args)
   const everybody = [...cluster.nodes, ...cluster.sentinels]
   let problems: readonly string[] = []
-  let tempo: Tempo = 'normal'
+  let restoreTempo: (() => Promise<void>) | undefined
   const goAt = async (wanted: Tempo): Promise<void> => {
-    if (wanted !== tempo) await setTempo(ask, cluster.sentinels, wanted)
-    tempo = wanted
+    if (wanted === 'fast') restoreTempo ??= await hurrySentinels(ask, cluster.sentinels)
+    else {
+      await restoreTempo?.()
+      restoreTempo = undefined
+    }
   }
   try {
     await until(

@@ -24,7 +24,7 @@ const MASTER = 'mymaster'
 /** Milliseconds until a server that is gone is taken for dead. */
 export const DOWN_AFTER_MS = 1_000
 
-/** How often the scripts have sentinels ask and tell: monitor-sentinel.sh, and Redis' own. */
+/** How often the scripts have sentinels ask and tell: core-election.sh, and Redis' own. */
 const OWN_TEMPO = ['INFO-PERIOD', 1_000, 'PUBLISH-PERIOD', 2_000] as const
 
 /** What a pod of the cluster has: what the manifests set, with times that suit a test. */

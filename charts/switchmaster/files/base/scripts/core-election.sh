@@ -1,11 +1,26 @@
 # shellcheck shell=sh
-# Repeats an election that had no winner. When a machine takes a sentinel with it, the other two can each vote for themselves, and
-# Sentinel would try again only after twice failover-timeout. The hook collects the sentinels' real votes at a new epoch, as its own
-# sentinel would, and then lets that one fail over. It changes no setting, so it can be killed at any point. Needs core-failover.sh.
+# Gives an election current offsets, and repeats one that had no winner. When a machine takes a sentinel with it, the other two can each
+# vote for themselves, and Sentinel would try again only after twice failover-timeout. The hook collects the sentinels' real votes at a
+# new epoch, as its own sentinel would, and then lets that one fail over. That changes no setting, so it can be killed at any point.
+# Needs core-failover.sh.
 # shellcheck disable=SC2154 # the caller's variables, and those of read_view
 
 # A winner requests its failover within this time or not at all, and any other candidate waits a second longer for that.
 MANDATE_MS=2000
+
+# shorten_polls SENTINEL: fails if it does not reply. By default, a sentinel reads the replicas' offsets every ten seconds, and the leader
+# does not wait for new ones. It would prefer a lagging replica to a complete one that stalls during the election. It would also find a
+# synced replica ineligible for that long. No configuration file can hold this period.
+shorten_polls() {
+  local reply
+  reply=$(ASK_TIMEOUT=10 ask_sentinel "$1" SENTINEL DEBUG INFO-PERIOD 1000)
+  case $reply in
+    '') return 1 ;;
+    # Redis 6.2 has no SENTINEL DEBUG.
+    OK | *nknown*subcommand*) ;;
+    *) log "WARNING: a lagging replica may be promoted, and a tied election will cost 11 s, because SENTINEL DEBUG failed: $reply" ;;
+  esac
+}
 
 # may_fail_over SENTINEL: no master has an empty name, so this only tests the permission.
 may_fail_over() {

@@ -81,7 +81,7 @@ class HookRun {
     return (await this.#ask(this.#context.oldMaster, `CLIENT PAUSE ${this.#context.pauseMs} WRITE`)).length > 0
   }
 
-  /** The listener does this when it connects. Waiting until it matters has the same effect, and needs no model of reconnecting. */
+  /** The listener also restores the timeout afterwards, which changes nothing while it runs. */
   async shortenElection(): Promise<void> {
     const since = performance.now()
     await sleep(ELECTION_TIMEOUT_MS / 2)

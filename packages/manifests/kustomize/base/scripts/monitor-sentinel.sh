@@ -12,14 +12,12 @@ SCRIPTS=${SCRIPTS:-$(dirname "$0")}
 
 SERVER_PID=$1
 
-# shorten_periods: sets three periods that a configuration file cannot hold.
-# - INFO is sent every ten seconds outside a failover. For that long, a sentinel would consider a synced replica ineligible, and refuse
-#   a switchover.
+# shorten_periods: sets two periods that a configuration file cannot hold. hook-listener.sh shortens that of INFO.
 # - down-after counts from the first unanswered PING. Two per second instead of one detect a failure a quarter of a second sooner.
 # - A connection that is opened while a pod is replaced may never complete, and is retried only after 15 seconds. Until then, the
 #   sentinel could neither promote nor reconfigure that pod.
 shorten_periods() {
-  until [ "$(ask_self SENTINEL DEBUG INFO-PERIOD 1000 PING-PERIOD 500 MIN-LINK-RECONNECT-PERIOD 2000)" = OK ]; do
+  until [ "$(ask_self SENTINEL DEBUG PING-PERIOD 500 MIN-LINK-RECONNECT-PERIOD 2000)" = OK ]; do
     server_is_running || exit 0
     sleep 0.2
   done

@@ -2,7 +2,9 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { Servers } from '../../../../client/test/servers/cli/servers.js'
+import { openLink } from '../../../../e2e/src/clusters/link.js'
 import type { ServerProcess } from '../../../../e2e/src/clusters/local/server-process.js'
+import { startMasters } from '../../../../e2e/src/clusters/local/start.js'
 import { type LocalNode, published, type SentinelEvent } from '../../../../e2e/src/index.js'
 import { SCRIPTS } from '../../unit/scripts/shells.js'
 import { failOverWithWaitingWrite, logOf, roleOf, runHook, SOON, start, successorOf } from './cluster.js'
@@ -95,6 +97,46 @@ test('with TLS, the connection for the pause leaves a master that never replies'
   await cluster.failover()
   const next = await successorOf(cluster, old)
   await expect.poll(() => connectionsTo(next), SOON).toBe(3)
+})
+
+test('with TLS, the connection for the pause ends when its master is removed', async () => {
+  await using cluster = await start({ tls: true, replicas: 0, sentinels: 1 })
+  const { master } = cluster
+  const sentinel = cluster.sentinels[0] as ServerProcess
+  for (const name of ['other', 'other', 'third']) {
+    await sentinel.ask('SENTINEL', 'MONITOR', name, master.host, master.port, 1)
+    await expect.poll(() => connectionsTo(master), SOON).toBe(2)
+    await sentinel.ask('SENTINEL', 'REMOVE', name)
+    await expect.poll(() => connectionsTo(master), SOON).toBe(1)
+  }
+  // Besides the listener and the hook for mymaster, the last subscriber stays until the next event.
+  const subscribers = async () => String(await sentinel.ask('CLIENT', 'LIST')).match(/ sub=3 /g) ?? []
+  await expect.poll(async () => (await subscribers()).length, SOON).toBeLessThanOrEqual(2)
+  expect(await sentinel.log()).not.toContain('ERROR')
+})
+
+test('with TLS, a user who may not hear of removals still gets a connection for the pause', async () => {
+  await using cluster = await start({ tls: true, replicas: 0, sentinels: 1 })
+  const { master } = cluster
+  const sentinel = cluster.sentinels[0] as ServerProcess
+  await sentinel.ask('ACL', 'SETUSER', 'default', 'resetchannels', '&+*', '&-failover-*', '&__sentinel__:hello')
+  await sentinel.ask('SENTINEL', 'MONITOR', 'other', master.host, master.port, 1)
+  await expect.poll(() => sentinel.ask('CLIENT', 'LIST'), SOON).toMatch(/( sub=2 .*){2}/s)
+  await expect.poll(() => connectionsTo(master), SOON).toBe(2)
+})
+
+test('of two masters that are moved at the same moment, the hook pauses and announces both', async () => {
+  const clusters = await startMasters(2, { hooks: true, downAfterMs: 120_000, replicas: 1 })
+  await using first = clusters[0]
+  const leader = first.sentinels[0] as ServerProcess
+  const link = await openLink(leader.linkOptions)
+  onTestFinished(() => link.disconnect())
+  await link.pipeline(clusters.map(({ masterName }) => ['sentinel', 'failover', masterName])).exec()
+  for (const { masterName } of clusters)
+    await expect.poll(() => leader.log(), SOON).toContain(`+switch-master ${masterName} `)
+  const log = await leader.log()
+  expect(log.match(/\+vote-for-leader/g)).toHaveLength(1)
+  expect(log).not.toMatch(/no early pause: the sentinel|does not lead/)
 })
 
 test("a repeated or late run changes nothing, and the user's script gets the event", async () => {

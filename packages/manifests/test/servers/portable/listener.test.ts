@@ -1,11 +1,76 @@
 import { spawnSync } from 'node:child_process'
+import { readFileSync } from 'node:fs'
 import { readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { expect, test } from 'vitest'
+import { expect, onTestFinished, test, vi } from 'vitest'
 import { Servers } from '../../../../client/test/servers/cli/servers.js'
 import type { ServerProcess } from '../../../../e2e/src/clusters/local/server-process.js'
+import { fields } from '../../../../e2e/src/clusters/observe.js'
 import { SCRIPTS } from '../../unit/scripts/shells.js'
 import { SOON, start } from './cluster.js'
+
+const timingOf = async (sentinel: ServerProcess) => fields(await sentinel.ask('SENTINEL', 'DEBUG'))
+
+const listenerIds = async (sentinel: ServerProcess) =>
+  String(await sentinel.ask('CLIENT', 'LIST')).match(/^id=\d+(?= .* name=switchmaster-hook )/gm) ?? []
+
+/** Kills the sentinel's scripts whose command line matches. */
+const killScripts = (sentinel: ServerProcess, pattern: RegExp) => {
+  for (const pid of sentinel.scriptPids())
+    try {
+      if (pattern.test(readFileSync(`/proc/${pid}/cmdline`, 'utf8'))) process.kill(pid, 'SIGKILL')
+    } catch {
+      // It has ended by itself.
+    }
+}
+
+test('a killed listener comes back each time, restores the election timeout, and ends with its sentinel', async (ctx) => {
+  if (process.platform !== 'linux') ctx.skip('needs /proc')
+  await using cluster = await start({ replicas: 0, sentinels: 1, sentinelPassword: 'secret' })
+  const sentinel = cluster.sentinels[0] as ServerProcess
+  for (const victims of [/hook-listener\.sh/, /SUBSCRIBE/, /hook-listener\.sh|-cli/]) {
+    await expect.poll(() => listenerIds(sentinel), SOON).toHaveLength(1)
+    const before = await listenerIds(sentinel)
+    await sentinel.ask('SENTINEL', 'DEBUG', 'ELECTION-TIMEOUT', 2000)
+    killScripts(sentinel, victims)
+    await expect.poll(() => listenerIds(sentinel), SOON).toEqual([expect.not.stringMatching(`^${before}$`)])
+    await expect.poll(() => timingOf(sentinel), SOON).toMatchObject({ 'ELECTION-TIMEOUT': '10000' })
+  }
+  expect(await sentinel.log()).toContain('the listener has died')
+  await cluster.kill(sentinel)
+  await expect.poll(() => sentinel.scriptPids(), SOON).toEqual([])
+})
+
+test('elections are short only while a master is down', async () => {
+  await using cluster = await start({ replicas: 0, sentinels: 1, downAfterMs: 1000 })
+  const sentinel = cluster.sentinels[0] as ServerProcess
+  await cluster.pause(cluster.master)
+  await expect.poll(() => timingOf(sentinel), SOON).toMatchObject({ 'ELECTION-TIMEOUT': '2000' })
+  await cluster.resume(cluster.master)
+  await expect.poll(() => timingOf(sentinel), SOON).toMatchObject({ 'ELECTION-TIMEOUT': '10000' })
+})
+
+test("the harness leaves the listener's period of INFO in place", async () => {
+  await using cluster = await start()
+  for (const sentinel of cluster.sentinels as ServerProcess[])
+    expect(await timingOf(sentinel)).toMatchObject({ 'INFO-PERIOD': '1000' })
+})
+
+test.for([
+  ['with the listener', 'true'],
+  ['without the hook', 'false'],
+  ['with the hook as its notification script', undefined],
+] as const)('a sentinel reads the offsets every second %s', async ([, hook]) => {
+  await using servers = new Servers()
+  vi.stubEnv('FAILOVER_HOOK', hook)
+  onTestFinished(() => void vi.unstubAllEnvs())
+  const master = await servers.reserve('master', 0)
+  const config = `sentinel monitor mymaster ${master.host} ${master.port} 1
+    ${hook ? '' : `sentinel notification-script mymaster ${SCRIPTS}failover-hook.sh`}`
+  const listener = hook && `${SCRIPTS}hook-listener.sh`
+  const sentinel = await servers.start({ name: 'sentinel', kind: 'sentinel', host: 0, login: {}, config, listener })
+  await expect.poll(() => timingOf(sentinel), SOON).toMatchObject({ 'INFO-PERIOD': '1000' })
+})
 
 test('the listener follows a new password and a new master name, and ends with its sentinel', async () => {
   await using cluster = await start({ replicas: 0, sentinels: 1, sentinelPassword: 'first' })
