@@ -156,7 +156,7 @@ convert_persistence() {
   load_conf "$1"
   use_data_settings
   # A conversion that was killed leaves this behind, and appendonly may have been changed back since.
-  rm -rf "$data_folder/$data_conversion"
+  rm -rf "$data_folder/${data_conversion:?}"
   [ "$data_persistence" != aof ] || loaded=aof other=rdb
   recorded_kind && recorded=$REPLY
   check_data_is_visible "$loaded" "$recorded" || return 1
@@ -219,7 +219,7 @@ run_conversion() {
       'or change appendonly'
   fi
   stop_offline_server
-  rm -rf "$data_folder/$data_conversion"
+  rm -rf "$data_folder/${data_conversion:?}"
   [ -z "$error" ]
 }
 
