@@ -222,6 +222,7 @@ test.each([
 test('a sentinel keeps the name that it monitors, and a new one refuses a file for another name', async () => {
   await using servers = new Servers()
   const sentinel = await startConfigured(servers, 'sentinel')
+  sentinel.configure()
   const before = read(sentinel.file)
   sentinel.env.REDIS_SENTINEL_MASTER_NAME = 'orders'
   expect(sentinel.configure()).toContain('kept the name mymaster')
