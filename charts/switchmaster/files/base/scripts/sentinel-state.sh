@@ -155,7 +155,7 @@ is_hostname() { case $1 in *:*) false ;; *[!0-9.]*) ;; *) false ;; esac; }
 # these lines are the only candidates for promotion. A pod that the sentinel has forgotten stays forgotten, because its volume is outdated.
 known_replicas() {
   local name
-  if [ -f "$2" ]; then
+  if [ -n "$(saved_master "$2")" ]; then
     awk -v name="$MASTER_NAME" '$1 == "sentinel" && $2 ~ /^(monitor|known-replica)$/ && $3 == name { print $1, "known-replica", $3, $4, $5 }' "$2" |
       drop_unreachable_names "$1"
   else
