@@ -114,7 +114,7 @@ describe('the Helm values', () => {
 
   it('of the queue keep every key on three nodes, behind the Service that the page names', () => {
     const release = releaseOf('Job queue')
-    expect(release).toMatchObject({ ...kept, memory: '1Gi', config: { ...safe, appendfsync: 'everysec' } })
+    expect(release).toMatchObject({ ...kept, memory: '1Gi', config: { ...safe, appendfsync: 'always' } })
     expect(release.find('Service', String(/REDIS_SENTINELS=([\w-]+)/.exec(text)?.[1]))).toBeDefined()
   })
 

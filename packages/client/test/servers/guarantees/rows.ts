@@ -180,9 +180,6 @@ export const ROWS: Readonly<Record<string, readonly Trial[]>> = {
       lossMs: { default: 300 + SLACK_MS, durable: 300 + SLACK_MS },
     },
   ],
-  // Killed processes leave the page cache intact, so these trials cover the order of the restarts, but not the disk.
-  'All servers lose power': [
-    { prepare: lagOne, inject: powerLoss, lossMs: { default: 2000, durable: 2000 } },
-    { prepare: lagOne, inject: powerLoss, config: { appendfsync: 'always' } },
-  ],
+  // Killed processes leave the page cache intact, so this trial covers the order of the restarts, but not the disk.
+  'All servers lose power': [{ prepare: lagOne, inject: powerLoss }],
 }

@@ -16,7 +16,7 @@ test('a node keeps saved settings, users and edits until their input changes', a
   await node.ask('CONFIG SET min-replicas-max-lag 7')
   await node.ask('REPLICAOF NO ONE')
   await node.ask('CONFIG REWRITE')
-  edit(node.file, /everysec/g, 'always')
+  edit(node.file, /^appendfsync always/gm, 'appendfsync everysec')
   appendFileSync(node.file, 'client-output-buffer-limit pubsub 3 2 1\n')
   const saved = read(node.file)
   expect(await node.restart()).toBe('')
@@ -27,7 +27,7 @@ test('a node keeps saved settings, users and edits until their input changes', a
   appendFileSync(node.template, `client-output-buffer-limit slave 0 0 0\nreplicaof ${node.env.MASTER}`)
   expect(await node.restart()).toMatch(/^\d{4}-\d\d-\d\d.* replaced min-replicas-max-lag: 7 -> 5$/m)
   const names = ['min-replicas-max-lag', 'save', 'tcp-keepalive', 'maxmemory', 'appendfsync']
-  expect(await Promise.all(names.map(node.setting))).toEqual(['5', '3600 1 60 10000', '300', '500000000', 'always'])
+  expect(await Promise.all(names.map(node.setting))).toEqual(['5', '3600 1 60 10000', '300', '500000000', 'everysec'])
   expect(await node.setting('client-output-buffer-limit')).toMatch(/(slave|replica) 0 0 0 pubsub 3 2 1/)
   expect(await node.ask('ROLE')).toContain('master')
   expect(await node.accepts('program', 'secret')).toBe(true)
