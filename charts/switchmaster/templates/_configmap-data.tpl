@@ -31,6 +31,7 @@ yield-seconds: "45"
 core-copies.sh: {{ .Files.Get "files/base/scripts/core-copies.sh" | toJson }}
 core-data.sh: {{ .Files.Get "files/base/scripts/core-data.sh" | toJson }}
 core-discovery.sh: {{ .Files.Get "files/base/scripts/core-discovery.sh" | toJson }}
+core-disk.sh: {{ .Files.Get "files/base/scripts/core-disk.sh" | toJson }}
 core-clients.sh: {{ .Files.Get "files/base/scripts/core-clients.sh" | toJson }}
 core-election.sh: {{ .Files.Get "files/base/scripts/core-election.sh" | toJson }}
 core-failover.sh: {{ .Files.Get "files/base/scripts/core-failover.sh" | toJson }}

@@ -93,7 +93,9 @@ rdb_time() {
 
 # remove_temporary_files: a process that is killed during a snapshot, a resync or a rewrite leaves a file as large as the data.
 remove_temporary_files() {
-  local file name pid
+  local file name pid is_evidence=''
+  # On Redis 6.2, the next start also needs the rewrite's file to see that the AOF is incomplete.
+  if [ "$data_persistence" = aof ] && is_redis_6 && aof_is_incomplete; then is_evidence=yes; fi
   for file in "$data_folder"/temp-*; do
     name=${file##*/} && pid=${name%.*} && pid=${pid##*[-.]}
     case $name in "$data_rdb" | "$data_aof") continue ;; esac
@@ -102,8 +104,7 @@ remove_temporary_files() {
     # shellcheck disable=SC3013 # dash and BusyBox have -ef
     [ ! "/proc/$pid/cwd" -ef "$data_folder" ] || continue
     [ ! -s "$file" ] || log "discarding $name, which an earlier server did not finish"
-    # On Redis 6.2, the next start also needs this file to see that the AOF is incomplete.
-    case $data_incomplete/$name in yes/*.aof) true >"$file" && is_redis_6 && continue ;; esac
+    case $is_evidence/$name in yes/*.aof) true >"$file" && continue ;; esac
     rm -f "$file"
   done
 }
@@ -161,7 +162,7 @@ convert_persistence() {
   recorded_kind && recorded=$REPLY
   check_data_is_visible "$loaded" "$recorded" || return 1
   data_incomplete=''
-  if [ "$loaded" = aof ] && aof_is_incomplete; then
+  if [ "$loaded" = aof ] && { aof_is_incomplete || aof_is_behind; }; then
     data_incomplete=yes
     log 'the previous server ended before its AOF was complete, so the files lack its last writes'
   fi

@@ -32,6 +32,7 @@ configMapGenerator:
       - scripts/core-copies.sh
       - scripts/core-data.sh
       - scripts/core-discovery.sh
+      - scripts/core-disk.sh
       - scripts/core-clients.sh
       - scripts/core-election.sh
       - scripts/core-failover.sh

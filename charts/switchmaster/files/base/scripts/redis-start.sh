@@ -14,9 +14,10 @@ SCRIPTS=${SCRIPTS:-$(dirname "$0")}
 start_data_prepared=''
 
 # prepare_data: files that cannot be converted count as damaged, so the pod resyncs if another one serves the data, and otherwise waits.
-# The conversion comes first, because the server of check_for_damage would create an empty AOF.
+# The conversion comes first, because the server of check_for_damage would create an empty AOF. Fails while the disk is full.
 prepare_data() {
   (umask 077 && settings >"$RUN_DIR/settings.conf") || exit_with_error "cannot write to $RUN_DIR."
+  if lacks_room "$RUN_DIR/settings.conf"; then report_waiting "$REPLY" && return 1; fi
   convert_persistence "$RUN_DIR/settings.conf" || is_damaged || exit_with_error 'the server would start without its newest data.'
   check_for_damage settings
   update_board
@@ -67,16 +68,19 @@ run_server() {
     sh "$SCRIPTS/monitor-redis.sh" "$server_pid" "$REPLICAS"
     sleep 1
   done &
+  watch_disk &
   await_exit_or_signal
   if [ -n "$server_stopping" ]; then shut_down_server; elif [ "$server_exit_code" != 0 ]; then report_crash; fi
   # A clean stop during the load is no sign of damage, and checking the files would load them twice.
   [ "$server_exit_code" != 0 ] || rm -f "$STATE_DIR/loading"
+  if [ -z "$server_stopping" ] && disk_ended_server "$server_exit_code"; then exec sh "$0"; fi
   exit "$server_exit_code"
 }
 
 trap 'stop_board; stop_offline_server; log "terminated before the server started"; exit 0' TERM INT
 check_environment
-start_hosts_file
+# After a full disk, the loop that follows DNS is still running.
+[ -n "${ROOM_NEEDED_KIB:-}" ] || start_hosts_file
 rm -f "$RUN_DIR/state"
 choose_settings
 check_own_settings
@@ -96,7 +100,11 @@ while :; do
     sleep 1
     continue
   fi
-  [ -n "$start_data_prepared" ] || prepare_data
+  if [ -z "$start_data_prepared" ] && ! prepare_data; then
+    sleep 1
+    reset_startup_timers
+    continue
+  fi
   update_verdict
   case $bootstrap_verdict in serve\ *) confirm_verdict ;; esac
   case $bootstrap_verdict in

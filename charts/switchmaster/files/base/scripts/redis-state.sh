@@ -32,6 +32,7 @@ monitor_eligible=''         # Set while this pod may be promoted.
 monitor_sync_goal=''        # The master's offset that this replica must reach for that, and 0 once it has.
 monitor_sync_replid=''      # The replication id to which that offset belongs.
 monitor_incomplete=''       # Set until the AOF of a full resync is written.
+monitor_disk_fault=''       # What check_disk has found wrong with the AOF.
 monitor_named_epoch=''      # The epoch at which the sentinels reported this pod as master.
 monitor_replica_count=0     # node_replica_count at the previous poll.
 monitor_replica_left_at=0   # When that number last fell.
@@ -122,10 +123,13 @@ track_resync() {
 # write_readiness: writes the file that the readiness probe reads. A master with incomplete files holds up a rollout too. Its clients
 # still reach it, because its Services publish unready addresses.
 write_readiness() {
+  read_line "$RUN_DIR/disk-fault" && monitor_disk_fault=$REPLY
   if [ "$node_loading" != 0 ] || [ "$node_syncing" = 1 ]; then
     monitor_readiness="not ready: $node_progress"
   elif ! has_current_data; then
     monitor_readiness="not ready: ${node_role:-no reply} ${node_link:+with replication link $node_link}"
+  elif [ -n "$monitor_disk_fault" ]; then
+    monitor_readiness="not ready: $monitor_disk_fault"
   elif [ -n "$monitor_incomplete" ]; then
     monitor_readiness="$INCOMPLETE_FILES${node_rewrite_failed:+, and the last AOF rewrite failed}${node_progress:+: $node_progress}"
   elif ! has_caught_up; then
@@ -426,6 +430,8 @@ read_while_unchanged() {
   local seconds=0 steady_at=''
   while read_replication && [ "${REPLY% *}" = "$node_role $node_link $node_replica_count $node_replid" ]; do
     steady_at=${REPLY##* }
+    read_line "$RUN_DIR/disk-fault"
+    [ "$REPLY" = "$monitor_disk_fault" ] || break
     # The file is overwritten in place, so that the probe never finds it empty.
     echo "$monitor_readiness" 1<>"$RUN_DIR/state"
     seconds=$((seconds + 1))

@@ -16,11 +16,12 @@ start_master='' start_saved_address=''
 run_sentinel() {
   umask 077
   remember_credentials
-  if ! replace_file "$CONF" "$(sentinel_conf "$1" "$2")"; then
+  if replace_file "$CONF" "$(sentinel_conf "$1" "$2")"; then
+    replace_file "$STATE_DIR/addresses" "$(pod_addresses)"
+  else
     [ -f "$CONF" ] || exit_with_error "cannot write $CONF. Is the volume full?"
     log "WARNING: cannot write $CONF, starting with the previous version. Is the volume full?"
   fi
-  pod_addresses >"$STATE_DIR/addresses"
   rm -f "$RUN_DIR/waiting" "$RUN_DIR/past.conf"
   sh "$SCRIPTS/monitor-sentinel.sh" $$ &
   export FAILOVER_HOOK SWITCHMASTER_SENTINEL_CONF="$CONF"

@@ -12,6 +12,7 @@
 
 . "$SCRIPTS/core-persistence.sh"
 . "$SCRIPTS/core-position.sh"
+. "$SCRIPTS/core-disk.sh"
 
 # The process of the offline server.
 offline_pid=''

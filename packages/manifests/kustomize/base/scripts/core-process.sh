@@ -41,6 +41,7 @@ sleep_while_running() {
 # forgets the request. Each attempt to save blocks it, so that is repeated only every 30 s.
 shut_down_server() {
   local info ticks=0 due=0
+  finish_aof_repair
   while kill -0 "$server_pid" 2>/dev/null; do
     if [ "$ticks" = "$due" ]; then
       info=$(ask_redis "$SELF" INFO)
@@ -67,8 +68,9 @@ request_shutdown() {
 }
 
 # final_snapshot_is_useless INFO: a replica with a working AOF never loads that file, and the resync after its start replaces it. A user
-# who has chosen when to save may rely on it, though.
+# who has chosen when to save may rely on it, though. Without room for the file, any server would refuse to exit until it is killed.
 final_snapshot_is_useless() {
+  case $1 in *aof_enabled:1*) has_free_space "$(room_for_copy)" || return 0 ;; esac
   case $1 in *aof_enabled:1*aof_rewrite_scheduled:0*aof_last_bgrewrite_status:ok*aof_last_write_status:ok*role:slave*) ;; *) return 1 ;; esac
   [ "$(ask_redis "$SELF" CONFIG GET save | sed 1d)" = "$SHIPPED_SAVE" ] || return 1
   case $(ask_redis "$SELF" CONFIG GET shutdown-on-sigterm | sed 1d) in '' | default) ;; *) return 1 ;; esac

@@ -166,6 +166,7 @@ files_were_replaced() {
 # prepare_start: returns when the server may listen in the role of role_master.
 prepare_start() {
   local is_restore=''
+  while lacks_room "$CONF"; do log_once "WAITING: $REPLY" && sleep 1; done
   undo_temporary_settings
   repair_saved_priority
   [ -w "$CONF" ] || log "WARNING: $CONF is not writable, so this node cannot restart as master after its promotion"
@@ -252,6 +253,7 @@ fi
 withhold_priority
 start_server "$CONF" "$@" ${priority_original:+--replica-priority 0}
 [ -z "$priority_original" ] || restore_priority_after_sync &
+watch_disk &
 check_until_ok 3 access &
 check_until_ok 30 membership &
 case $role_verdict in inherit\ *) replace_absent_master "$role_master" & ;; esac
@@ -266,6 +268,7 @@ if [ -n "$server_stopping" ]; then
 else
   refresh_password peers
   report_crash
+  if [ -z "$server_stopping" ] && disk_ended_server "$server_exit_code"; then rm -rf "$RUN_DIR" && exec sh "$0" "$CONF"; fi
 fi
 case $role_master/$server_exit_code in
   /0) write_state master-files "$(list_data_files)" ;;

@@ -28,7 +28,8 @@ test('the volumes of a replica and of the master are full: the pod that has room
     const { stderr } = await namespace.exec(node.name, ['dd', 'if=/dev/zero', 'of=/data/filler', 'bs=1M', 'count=33'])
     expect(stderr).toContain('No space left on device')
     const noticed = async () =>
-      String(await cluster.command(node, 'INFO', 'persistence')).includes('aof_last_write_status:err') || undefined
+      (await namespace.exec(node.name, ['cat', '/run/switchmaster/state'])).stdout.includes('the disk is full') ||
+      undefined
     await until(noticed, { timeoutMs: 30_000, everyMs: 200, what: `${node.name} to notice that it is full` })
   }
   await underWriters(cluster, {

@@ -1,5 +1,5 @@
 // What an operator, or an accident, does to a node's files.
-import { execFile, spawnSync } from 'node:child_process'
+import { execFile } from 'node:child_process'
 import {
   cpSync,
   mkdirSync,
@@ -9,24 +9,19 @@ import {
   renameSync,
   rmSync,
   statSync,
-  truncateSync,
   writeFileSync,
 } from 'node:fs'
-import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { promisify } from 'node:util'
-import { expect } from 'vitest'
 import type { ClusterNode } from '../../../../e2e/src/clusters/cluster.js'
 import { findCliBeside, findRedisServer } from '../../../../e2e/src/clusters/local/binary.js'
 import type { ServerProcess } from '../../../../e2e/src/clusters/local/server-process.js'
-import { CleanupShell } from '../../../../e2e/src/processes/cleanup-shell.js'
 import type { Deployment } from './deployment.js'
 import type { Hosts } from './hosts.js'
 
 const run = promisify(execFile)
 const AOF = /^appendonly(dir|\.aof)$/
 const DATA = /^(appendonly(dir|\.aof)|dump\.rdb)$/
-const MOUNT = ['-t', 'tmpfs', '-o', 'size=2m', 'tmpfs']
 
 const namesIn = (folder: string, pattern: RegExp): string[] => readdirSync(folder).filter((name) => pattern.test(name))
 
@@ -125,36 +120,4 @@ export const appendToAof = (cluster: Deployment, node: ClusterNode, bytes: strin
   const path = join(cluster.dataOf(node), name)
   const file = statSync(path).isFile() ? path : join(path, namesIn(path, /incr\.aof$/).at(-1) ?? '')
   writeFileSync(file, bytes, { flag: 'a' })
-}
-
-export const canMount = (): boolean => {
-  const folder = mkdtempSync(join(tmpdir(), 'switchmaster-disk-'))
-  const works = spawnSync('mount', [...MOUNT, folder]).status === 0 && spawnSync('umount', [folder]).status === 0
-  rmSync(folder, { recursive: true })
-  return works
-}
-
-export interface Disk {
-  readonly folder: string
-  fill(spareBytes?: number): void
-  makeRoom(): void
-}
-
-/** Moves a stopped node's data to a small file system. */
-export const moveToSmallDisk = async (cluster: Hosts, node: ServerProcess): Promise<Disk> => {
-  const disk = mkdtempSync(join(tmpdir(), 'switchmaster-disk-'))
-  const cleanup = new CleanupShell('read -r _; umount -l "$1"; rmdir "$1"', ['switchmaster-unmount', disk], 'ignore')
-  cluster.onClose(() => cleanup.close())
-  await run('mount', [...MOUNT, disk])
-  moveDataAway(cluster, node, disk)
-  edit(cluster, [node], 'dir', disk)
-  const filler = join(disk, 'filler')
-  return {
-    folder: disk,
-    fill(spareBytes = 0) {
-      expect(() => writeFileSync(filler, Buffer.alloc(2 ** 22))).toThrow('ENOSPC')
-      truncateSync(filler, statSync(filler).size - spareBytes)
-    },
-    makeRoom: () => rmSync(filler),
-  }
 }

@@ -12,7 +12,7 @@ import { beginActivity, FILLER } from '../../../../e2e/src/clusters/local/slow-d
 import { startWithSettings } from '../../../../e2e/src/clusters/local/start.js'
 import { BATCH_SIZE } from './compare.js'
 import { type Deployment, REPLY_TIMEOUT_MS } from './deployment.js'
-import { cli, type Disk, dumpOf, edit, eraseDisk, moveDataAway, moveToSmallDisk, temporaryFilesOf } from './files.js'
+import { cli, dumpOf, edit, eraseDisk, moveDataAway, temporaryFilesOf } from './files.js'
 import type { Hosts } from './hosts.js'
 import { Pods } from './pods.js'
 
@@ -102,14 +102,6 @@ export const expectRefusal = async (cluster: Hosts, node: ServerProcess, remedy:
 
 export const expectNoConversion = async (cluster: Deployment): Promise<void> => {
   for (const node of cluster.nodes) expect((await node.log()).match(/converting.*/)?.[0], node.name).toBeUndefined()
-}
-
-export const useSmallDisk = async (cluster: Hosts, node: ServerProcess): Promise<Disk> => {
-  await cluster.stopAll()
-  const disk = await moveToSmallDisk(cluster, node)
-  await cluster.startAll()
-  await cluster.settle()
-  return disk
 }
 
 /** Moves the master with SENTINEL FAILOVER, and returns the new one. The pause saves plain Redis a full resync. */

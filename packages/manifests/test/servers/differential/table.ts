@@ -7,6 +7,7 @@ import { ACTIVITIES } from '../../../../e2e/src/clusters/activity.js'
 import type { ClusterNode } from '../../../../e2e/src/clusters/cluster.js'
 import { ARRIVAL_ROWS } from './arrival-rows.js'
 import { type Deployment, IS_REDIS_6 } from './deployment.js'
+import { DISK_ROWS } from './disk-rows.js'
 import * as files from './files.js'
 import type { Row } from './run.js'
 import * as steps from './steps.js'
@@ -94,31 +95,6 @@ const persistence: Row[] = [
     settings: { appendonly: 'yes' },
     plainMayLose: 'it ignores dump.rdb, and starts with an empty AOF',
     everywhere: (cluster) => steps.restartAll(cluster, () => files.edit(cluster, cluster.nodes, 'appendonly', 'yes')),
-  },
-  {
-    name: 'appendonly is turned on in the file, and no disk has room for the AOF',
-    needs: 'the right to mount a tmpfs',
-    layout: NO_AOF,
-    data: ['old', 'second', 'third', 'fourth'],
-    settings: { appendonly: 'yes' },
-    plainMayLose: 'it ignores dump.rdb, and starts with an empty AOF',
-    async onHosts(cluster) {
-      for (const batch of ['second', 'third', 'fourth']) await cluster.write(batch)
-      await cluster.stopAll()
-      const disks = await Promise.all(cluster.nodes.map((node) => files.moveToSmallDisk(cluster, node)))
-      const dumps = () => disks.map(({ folder }) => readFileSync(join(folder, 'dump.rdb'), 'base64'))
-      const before = dumps()
-      // An empty AOF would fit.
-      for (const disk of disks) disk.fill(48 * 1024)
-      files.edit(cluster, cluster.nodes, 'appendonly', 'yes')
-      if (cluster.variant === 'plain') return cluster.startAll()
-      await cluster.start(...cluster.sentinels)
-      await Promise.all(cluster.nodes.map((node) => steps.expectRefusal(cluster, node, 'Check the free space')))
-      expect(dumps()).toEqual(before)
-      for (const disk of disks) disk.makeRoom()
-      await cluster.stop(...cluster.sentinels)
-      await cluster.startAll()
-    },
   },
   {
     name: 'appendonly is turned off in the file, and all restart',
@@ -560,34 +536,6 @@ const crashes: Row[] = [
       await cluster.start(master)
     },
   },
-  {
-    name: 'the master crashes on a full disk, with a snapshot newer than its last write',
-    needs: 'the right to mount a tmpfs',
-    data: ['old'],
-    async onHosts(cluster, master) {
-      const disk = await steps.useSmallDisk(cluster, master)
-      await steps.ageFiles()
-      await cluster.ask(master, 'SAVE')
-      disk.fill()
-      await steps.crashAndRestart(cluster, master)
-      disk.makeRoom()
-    },
-  },
-  {
-    name: 'the master is stopped because its disk is full',
-    needs: 'the right to mount a tmpfs',
-    // Redis refuses to stop if it cannot save its snapshot.
-    layout: { ...LONG_DOWN_AFTER, config: { save: '' } },
-    data: ['old'],
-    async onHosts(cluster, master) {
-      const disk = await steps.useSmallDisk(cluster, master)
-      disk.fill()
-      await cluster.stop(master)
-      await steps.expectReplaced(cluster, master)
-      disk.makeRoom()
-      await cluster.start(master)
-    },
-  },
 ]
 
 const powerLosses: Row[] = [
@@ -723,6 +671,7 @@ export const TABLE: readonly Row[] = [
   topologies,
   maintenance,
   crashes,
+  DISK_ROWS,
   powerLosses,
   ARRIVAL_ROWS,
   slowData,

@@ -14,8 +14,11 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
     ['a pending rewrite', HEALTHY.replace('scheduled:0', 'scheduled:1'), 'default', 'saves'],
     ['a failed write', HEALTHY.replace('last_write_status:ok', 'last_write_status:err'), 'default', 'saves'],
     ['its own shutdown-on-sigterm', HEALTHY, 'save', 'saves'],
+    ['no room for it', `${HEALTHY.replace('scheduled:0', 'scheduled:1')} full`, 'save', 'skips'],
+    ['no room for it, and no AOF', `${HEALTHY.replace('enabled:1', 'enabled:0')} full`, 'default', 'saves'],
   ])('the final snapshot of a replica with %s', (_, INFO, ON_SIGTERM, expected) => {
-    const text = `ask_redis() { echo "$4"; if [ "$4" = save ]; then sed -n 's/^save //p' "$SCRIPTS/../defaults.conf"; else echo "$ON_SIGTERM"; fi; }
+    const text = `room_for_copy() { :; }; has_free_space() { ${!INFO.endsWith('full')}; }
+      ask_redis() { echo "$4"; if [ "$4" = save ]; then sed -n 's/^save //p' "$SCRIPTS/../defaults.conf"; else echo "$ON_SIGTERM"; fi; }
       if final_snapshot_is_useless "$INFO"; then echo skips; else echo saves; fi`
     expect(run(text, { INFO, ON_SIGTERM })).toBe(expected)
   })
