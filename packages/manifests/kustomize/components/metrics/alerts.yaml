@@ -119,6 +119,28 @@ groups:
         for: 5m
         labels: { severity: warning }
         annotations: { summary: Memory usage is above 90% of maxmemory. }
+      # A snapshot, a rewrite or a resync needs room for a copy of the data, which is at most about as large as the memory in use.
+      # The kubelet reports on the volumes, and on other machines the node exporter does.
+      - alert: RedisDiskNearlyFull
+        expr: |
+          min by (namespace, persistentvolumeclaim) (
+            kubelet_volume_stats_available_bytes{persistentvolumeclaim=~"data-(.+-)?redis-[0-9]+"}
+          )
+          < max by (namespace, persistentvolumeclaim) (
+            kubelet_volume_stats_capacity_bytes / 5
+            or label_replace(redis_memory_used_bytes, "persistentvolumeclaim", "data-$1", "pod", "(.+)")
+          )
+          or (
+            label_replace(
+              node_filesystem_avail_bytes{mountpoint=~"/|/var|/var/lib|/var/lib/(docker|redis|switchmaster-redis)"},
+              "host", "$1", "instance", "(.+):[0-9]+"
+            )
+            < on (host) group_left ()
+            max by (host) (label_replace(redis_memory_used_bytes, "host", "$1", "instance", "(.+):[0-9]+")) + 1e9
+          )
+        for: 1m
+        labels: { severity: warning }
+        annotations: { summary: A data node is running out of disk space. Redis stops when its disk is full. }
       # The applications export these metrics, with recordMetrics() of the client. The reason can change during an outage, and
       # as a label it would restart the 30 s.
       - alert: RedisWritesBlocked

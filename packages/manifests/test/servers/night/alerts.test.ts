@@ -40,6 +40,17 @@ const placed = (kind: 'redis' | 'sentinel', nodes: string): Figures => {
   const name = kind === 'redis' ? 'connected_slaves' : 'sentinel_tilt'
   return Object.fromEntries([...nodes].map((node, i) => [`redis_${name}{instance="${kind}${i}",node="${node}"}`, 0]))
 }
+/** A volume of 100 bytes, and the memory of the pod that it is named after. */
+const volume = (claim: string, free: number, memory: number): Figures => ({
+  [`kubelet_volume_stats_available_bytes{namespace="shop",persistentvolumeclaim="data-${claim}"}`]: free,
+  [`kubelet_volume_stats_capacity_bytes{namespace="shop",persistentvolumeclaim="data-${claim}"}`]: 100,
+  [of(claim, 'memory_used_bytes', `,pod="${claim}"`)]: memory,
+})
+/** A file system, and a data node with 2 GB on 10.0.0.1. */
+const disk = (host: string, mountpoint: string, freeGb: number): Figures => ({
+  [`node_filesystem_avail_bytes{instance="${host}:9100",mountpoint="${mountpoint}"}`]: freeGb * 1e9,
+  'redis_memory_used_bytes{instance="10.0.0.1:9121"}': 2e9,
+})
 const LAST_GOOD = job('status_last_successful_time')
 
 /** Prometheus' clock begins at 0, so what was before is negative. */
@@ -123,6 +134,9 @@ const FAULTS: ReadonlyArray<readonly [alertAndSeverity: string, when: string, af
     30,
     { [of('redis-0', 'connected_slave_offset_bytes', ',slave_port="0"')]: 0 },
   ],
+  ['RedisDiskNearlyFull warning', 'less than a fifth of a volume is free', 60, volume('orders-redis-2', 19, 1)],
+  ['RedisDiskNearlyFull warning', 'a volume has no room for a copy', 60, volume('redis-2', 45, 50)],
+  ['RedisDiskNearlyFull warning', 'a machine has little more room than for a copy', 60, disk('10.0.0.1', '/', 2.9)],
   ['RedisMemoryNearlyFull warning', 'over nine tenths are used', 300, { [of('redis-0', 'memory_used_bytes')]: 91 }],
   ['RedisWritesLost critical', 'a client reports a loss', STEP_S, { ...REPORTED, [AT_LEAST]: 'rising' }],
   ['RedisWritesLost critical', 'only scripts are lost', STEP_S, { ...REPORTED, [UNREPLICATED]: 'rising' }],
@@ -166,6 +180,11 @@ const NO_FAULTS: ReadonlyArray<readonly [when: string, figures: Figures]> = [
   ['writes were lost long ago', { [AT_LEAST]: 7, [AT_MOST]: 7, [UNREPLICATED]: 7, [reports('unknown-history')]: 1 }],
   ['a lease holds writes', { [lease('expired')]: 1, [lease('waived')]: 0 }],
   ['there is no maxmemory', { [of('redis-0', 'memory_max_bytes')]: 0 }],
+  ['the disks have room', { ...volume('redis-2', 21, 20), ...disk('10.0.0.1', '/', 3.1) }],
+  [
+    'other disks are full',
+    { ...volume('postgres-0', 0, 1), ...disk('10.0.0.9', '/', 0), ...disk('10.0.0.1', '/boot', 0) },
+  ],
   ['there are no backups', without('kube_cronjob')],
   ['the first backup is still to come', { [LAST_GOOD]: undefined, [job('created')]: -23 * HOUR_S }],
   ["somebody else's CronJob has never gone well", { [job('created', 'reports')]: -100 * HOUR_S }],
