@@ -73,8 +73,8 @@ watch_disk() {
 
 # check_disk: logs what is wrong, and repairs the AOF. Succeeds if it is worth waiting for that repair.
 check_disk() {
-  local is_enabled write rewrite size memory link
-  read -r is_enabled write rewrite size memory link <<END
+  local is_enabled write rewrite size base memory link
+  read -r is_enabled write rewrite size base memory link <<END
 $(ask_redis "$SELF" INFO | summarize_aof)
 END
   [ -n "$is_enabled" ] || return 1
@@ -89,7 +89,7 @@ END
     return
   fi
   if aof_is_behind && [ "$link" != down ]; then rm -f "$data_folder/$data_aof_folder/behind"; fi
-  if [ "$is_enabled" = 1 ] && [ "$rewrite" != scheduled ] && aof_has_gap "$size" && ! aof_is_incomplete; then
+  if [ "$is_enabled" = 1 ] && [ "$rewrite" != scheduled ] && survives_write_errors && aof_has_gap "$size" "$base" && ! aof_is_incomplete; then
     repair_aof "$rewrite"
     return
   fi
@@ -103,8 +103,8 @@ summarize_aof() {
   awk "$READ_INFO"'
     END {
       rewrite = info["aof_rewrite_scheduled"] == 1 ? "scheduled" : info["aof_rewrite_in_progress"] == 1 ? "running" : info["aof_last_bgrewrite_status"]
-      size = "aof_current_size" in info ? info["aof_current_size"] : 0
-      if (info["loading"] == "0") print info["aof_enabled"], info["aof_last_write_status"], rewrite, size, info["used_memory"], info["master_link_status"]
+      sizes = info["aof_enabled"] == 1 ? info["aof_current_size"] " " info["aof_base_size"] : "0 0"
+      if (info["loading"] == "0") print info["aof_enabled"], info["aof_last_write_status"], rewrite, sizes, info["used_memory"], info["master_link_status"]
     }'
 }
 
@@ -133,19 +133,23 @@ warn_if_nearly_full() {
 # Since Redis 7.0, a rewrite opens the next file without O_APPEND. After a short write, the server truncates the file but keeps its
 # position, so the next write leaves a run of zeros at which every load fails. The error may have lasted too briefly to be seen in INFO.
 
-# aof_has_gap SIZE: takes aof_current_size, which does not count the zeros. In an intact AOF, that offset is the end or a command's start.
+# survives_write_errors: a reported fault shows it too, because CONFIG SET can change appendfsync.
+survives_write_errors() { [ -z "$data_is_synchronous" ] || [ -f "$RUN_DIR/disk-fault" ]; }
+
+# aof_has_gap CURRENT-SIZE BASE-SIZE: takes these fields of INFO, which do not count the zeros. In an intact AOF, the first is the offset
+# of the end or of a command. A new server does not count the base file that it has created either.
 aof_has_gap() (
   local bytes
   cd "$data_folder/$data_aof_folder" 2>/dev/null && [ -f "$data_aof.manifest" ] || return 1
   # shellcheck disable=SC2046 # a list of file names
-  bytes=$(od -An -tx1 -j "$1" -N 2 $(awk '$6 == "b" || $6 == "i" { print $2 }' "$data_aof.manifest") 2>/dev/null) || return 1
+  bytes=$(od -An -tx1 -j "$1" -N 2 $(awk -v base="$2" '($6 == "b" && base > 0) || $6 == "i" { print $2 }' "$data_aof.manifest") 2>/dev/null) || return 1
   # These are "*" and a digit, or the "#T" of a timestamp.
   case $bytes in '' | ' 2a' | ' 2a 3'[1-9] | ' 23 54') return 1 ;; esac
 )
 
 # repair_aof running|ok|err: takes the state of the rewrite, which replaces the files with the data in memory. Succeeds while one runs.
 repair_aof() {
-  report_disk_fault "a full disk has damaged the AOF. Do not restart Redis until it has rewritten that file, which needs room in $data_folder"
+  report_disk_fault "the AOF looks damaged, as after a full disk. Do not restart Redis until it has rewritten that file, which needs room in $data_folder"
   [ "$1" != running ] || return 0
   # Each failed attempt fills the disk again.
   [ "$1" = ok ] || has_free_space "$(room_for_copy)" || return 1

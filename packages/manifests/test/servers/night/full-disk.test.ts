@@ -17,7 +17,7 @@ const confined = (folder: string, kib: number): string => {
   mkdirSync(bin)
   const server = findRedisServer(undefined, process.env)
   const script = `#!/bin/sh\ntrap '' XFSZ\nulimit -S -f ${kib * 2}\nexec ${server} "$@"\n`
-  writeFileSync(join(bin, 'redis-server'), script, { mode: 0o755 })
+  for (const name of ['redis-server', 'valkey-server']) writeFileSync(join(bin, name), script, { mode: 0o755 })
   return `${bin}:${process.env.PATH}`
 }
 
@@ -148,10 +148,11 @@ test('with appendfsync everysec, the gap that a briefly full volume leaves in th
   await master.ask('SET', 'during', KIB.repeat(100))
   await isFull(replica)
   disk.makeRoom()
-  await untilLogged(replica, 'a full disk has damaged the AOF')
+  await untilLogged(replica, 'the AOF looks damaged')
   await untilLogged(replica, 'the AOF is intact again')
   expect(hasGap(replica)).toBe(false)
   await eventually('the pod to be ready', async () => (await replica.run('probe.sh', 'ready')).code === 0)
+  expect(master.output()).not.toContain('looks damaged')
 
   // A replica that stops while it cannot write must not pass for a complete copy.
   const from = replica.output().length

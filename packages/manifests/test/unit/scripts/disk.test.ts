@@ -27,8 +27,10 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
       return `file part-${index + 8} seq ${index} type ${index === 0 ? 'b' : 'i'}\n`
     })
     writeFileSync(join(folder, 'appendonly.aof.manifest'), manifest.join(''))
-    const text = `if aof_has_gap ${BASE.length + commands * PING.length}; then echo gap; else echo intact; fi`
-    expect(run(text, { DATA_DIR: data.path })).toBe(expected)
+    for (const base of [BASE.length, 0]) {
+      const text = `if aof_has_gap ${base + commands * PING.length} ${base}; then echo gap; else echo intact; fi`
+      expect(run(text, { DATA_DIR: data.path }), `aof_base_size ${base}`).toBe(expected)
+    }
   })
 
   test.each([
