@@ -1,4 +1,4 @@
-# shellcheck shell=sh disable=SC2154 # core-persistence.sh declares the data_ variables
+# shellcheck shell=sh disable=SC2034,SC2154 # it shares variables with core.sh and core-persistence.sh
 # A full disk under a server with an AOF. This is a part of core-data.sh.
 #
 # With appendfsync always, the server exits at the write that fails. Its files are intact, and the start script waits for room.
