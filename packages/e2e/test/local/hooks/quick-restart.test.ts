@@ -8,7 +8,8 @@ import { startWithSettings } from '../../../src/clusters/local/start.js'
 import { waitUntilInSync } from '../../../src/faults/recovery.js'
 import { atNight, eachRound } from '../../rounds.js'
 
-const config = shippedConfig()
+/** With the shipped appendfsync, the file cannot fall behind. */
+const config = { ...shippedConfig(), appendfsync: 'everysec' }
 
 const WRITERS = 4
 
