@@ -91,7 +91,7 @@ persistence:
   # The StorageClass of all volumes. Empty means the default class; "-" disables dynamic provisioning. Fixed at install.
   storageClass: ""
 
-# soft prefers separate nodes for the Redis pods and for the sentinels. hard requires them, and leaves a pod Pending otherwise.
+# With soft, two Redis pods or two sentinels share a node only if no other is schedulable. With hard they never do, and a pod stays Pending instead.
 podAntiAffinityPreset: soft
 
 replica:
@@ -116,7 +116,7 @@ replica:
   tolerations: []
   # Affinity rules. A podAntiAffinity here replaces the one of podAntiAffinityPreset if it selects these pods. (tpl)
   affinity: {}
-  # Constraints that select these pods replace the default, which spreads them over zones if possible. (tpl)
+  # Constraints that select these pods replace the default for zones. One for kubernetes.io/hostname also replaces the default for nodes. (tpl)
   topologySpreadConstraints: []
   # An existing PriorityClass.
   priorityClassName: ""
@@ -181,7 +181,7 @@ sentinel:
   tolerations: []
   # Affinity rules. A podAntiAffinity here replaces the one of podAntiAffinityPreset if it selects these pods. (tpl)
   affinity: {}
-  # Constraints that select these pods replace the default, which spreads them over zones if possible. (tpl)
+  # Constraints that select these pods replace the default for zones. One for kubernetes.io/hostname also replaces the default for nodes. (tpl)
   topologySpreadConstraints: []
   # An existing PriorityClass.
   priorityClassName: ""

@@ -17,11 +17,13 @@ annotations: {{- toYaml . | nindent 2 }}
 {{- end }}
 {{- end }}
 
-{{/* The upgrade checks read these annotations from the live StatefulSets. */}}
+{{/* The upgrade checks read these annotations from the live StatefulSets. Takes the context and the component. */}}
 {{- define "switchmaster.statefulSetAnnotations" }}
-{{- $own := dict "switchmaster.dev/chart" (include "switchmaster.position" .) }}
-{{- if .Switchmaster.ignoresGlobalClass }}{{ $_ := set $own "switchmaster.dev/ignores-global-storage-class" "true" }}{{ end }}
-{{- merge $own .Values.commonAnnotations | toYaml }}
+{{- $root := index . 0 }}
+{{- $own := dict "switchmaster.dev/chart" (include "switchmaster.position" $root) }}
+{{- if $root.Switchmaster.ignoresGlobalClass }}{{ $_ := set $own "switchmaster.dev/ignores-global-storage-class" "true" }}{{ end }}
+{{- with get $root.Switchmaster.templateHashes (index . 1) }}{{ $_ := set $own "switchmaster.dev/template-hash" . }}{{ end }}
+{{- merge $own $root.Values.commonAnnotations | toYaml }}
 {{- end }}
 
 {{- define "switchmaster.registry" }}

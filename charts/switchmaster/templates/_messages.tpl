@@ -15,3 +15,7 @@ This change would turn authentication on or off for the cluster in {{ index . 0 
 {{- define "switchmaster.message.storageClassChanges" -}}
 The volumes of StatefulSet {{ index . 0 }} use {{ index . 1 }}, and Kubernetes cannot change that to {{ index . 2 }}. Keep the class, or start a second cluster and migrate to it (docs/existing-cluster.md).
 {{- end }}
+
+{{- define "switchmaster.message.podsShareNode" -}}
+The pods {{ index . 0 }} share a node. They may stay there, because their volumes may be unable to move. If you have another node, separate them (docs/runbook.md#pods-share-a-node).
+{{- end }}

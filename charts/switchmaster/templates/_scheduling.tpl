@@ -1,6 +1,6 @@
 {{/*
-A user's podAntiAffinity or topologySpreadConstraints replaces the chart's. A rule that was written for another chart's labels
-selects none of these pods, and would leave them free to share a node. Takes the context and "replica" or "sentinel".
+A user's podAntiAffinity replaces the chart's, and a user's topologySpreadConstraints replace its constraint for zones. A rule that was
+written for another chart's labels selects none of these pods, and replaces nothing. Takes the context and "replica" or "sentinel".
 */}}
 {{- define "switchmaster.keepSpreading" }}
 {{- $root := index . 0 }}
@@ -37,12 +37,79 @@ selects none of these pods, and would leave them free to share a node. Takes the
   {{- /* Kubernetes refuses two constraints that agree in these fields. */}}
   {{- if ne (print .topologyKey " " .whenUnsatisfiable) (print $rule.topologyKey " " $rule.whenUnsatisfiable) }}{{ $others = append $others . }}{{ end }}
 {{- end }}
-{{- if include "switchmaster.lacksSpreading" (list $root $group $path $constraints $rule) }}
+{{- if or (not $constraints) (include "switchmaster.lacksSpreading" (list $root $group $path $constraints $rule)) }}
   {{- $_ := set $pods "topologySpreadConstraints" (append $others $rule) }}
 {{- end }}
+{{- include "switchmaster.spreadOverNodes" (list $root $group (merge (last $own.topologySpreadConstraints) $instance)) }}
 {{- if include "switchmaster.selectsBoth" (list $root $hard) }}
   {{- include "switchmaster.warn" (list $root (printf "%s has a required rule that selects Redis pods and sentinels alike, so it spreads only their sum, and all Redis pods can still end up together. Add app.kubernetes.io/component to its selector." $path)) }}
 {{- end }}
+{{- end }}
+
+{{/*
+Adds the chart's constraint for nodes, unless the user has one for these pods, or requires them to share a node with other pods.
+Takes the context, the group and the constraint.
+*/}}
+{{- define "switchmaster.spreadOverNodes" }}
+{{- $root := index . 0 }}
+{{- $group := index . 1 }}
+{{- $rule := index . 2 }}
+{{- $pods := get $root.Values $group }}
+{{- $isReplaced := false }}
+{{- range ($pods.affinity.podAffinity | default dict).requiredDuringSchedulingIgnoredDuringExecution }}
+  {{- if eq (toString .topologyKey) $rule.topologyKey }}{{ $isReplaced = true }}{{ end }}
+{{- end }}
+{{- /* Helm 3 and kubectl merge constraints by their key alone, so one that selects other pods cannot stay beside the chart's. */}}
+{{- $others := list }}
+{{- range $pods.topologySpreadConstraints }}
+  {{- if ne (toString .topologyKey) $rule.topologyKey }}{{ $others = append $others . }}
+  {{- else if include "switchmaster.selects" (list $root $group .) }}{{ $isReplaced = true }}
+  {{- end }}
+{{- end }}
+{{- if not $isReplaced }}
+  {{- $_ := set $pods "topologySpreadConstraints" (append $others $rule) }}
+  {{- $_ = set $root.Switchmaster.nodeSpread $group $rule }}
+{{- end }}
+{{- end }}
+
+{{/*
+Raises maxSkew of that constraint to the largest number of volumes on one node, as src/cluster/skew.ts does and explains.
+Takes the context and the group.
+*/}}
+{{- define "switchmaster.fitSkew" }}
+{{- $root := index . 0 }}
+{{- $component := index . 1 | replace "replica" "redis" }}
+{{- $rule := get $root.Switchmaster.nodeSpread (index . 1) }}
+{{- $set := include (printf "%s/%s/statefulset.yaml" $root.Template.BasePath $component) $root | trim | trimPrefix "---" | fromYaml }}
+{{- $hash := toJson $set.spec.template | sha256sum | trunc 16 }}
+{{- $_ := set $root.Switchmaster.templateHashes $component $hash }}
+
+{{- $byNode := dict }}
+{{- $allScheduled := true }}
+{{- range $index := until (int $set.spec.replicas) }}
+  {{- $pod := printf "%s-%d" $set.metadata.name $index }}
+  {{- with and $set.spec.volumeClaimTemplates (lookup "v1" "PersistentVolumeClaim" $set.metadata.namespace (print "data-" $pod)) }}
+    {{- $node := lookup "v1" "Pod" $set.metadata.namespace $pod | dig "spec" "nodeName" "" }}
+    {{- if not $node }}{{ $allScheduled = false }}{{ end }}
+    {{- with $node | default (dig "metadata" "annotations" "volume.kubernetes.io/selected-node" "" .) }}
+      {{- $_ = set $byNode . (append (get $byNode . | default list) $pod) }}
+    {{- end }}
+  {{- end }}
+{{- end }}
+{{- $fullest := list }}
+{{- range $node, $pods := $byNode }}{{ if gt (len $pods) (len $fullest) }}{{ $fullest = $pods }}{{ end }}{{ end }}
+
+{{- $live := get $root.Switchmaster.live $component }}
+{{- $skew := max $rule.maxSkew (len $fullest) }}
+{{- if and $allScheduled (eq $hash (dig "metadata" "annotations" "switchmaster.dev/template-hash" "" $live)) }}
+  {{- range $live.spec.template.spec.topologySpreadConstraints }}
+    {{- if eq .topologyKey $rule.topologyKey }}{{ $skew = int64 .maxSkew }}{{ end }}
+  {{- end }}
+{{- end }}
+{{- if and (gt $skew (int64 $rule.maxSkew)) (gt (len $fullest) 1) }}
+  {{- include "switchmaster.warn" (list $root (include "switchmaster.message.podsShareNode" (list (join ", " $fullest)))) }}
+{{- end }}
+{{- $_ = set $rule "maxSkew" $skew }}
 {{- end }}
 
 {{/*

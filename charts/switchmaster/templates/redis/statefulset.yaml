@@ -12,7 +12,7 @@ metadata:
     {{- with .Values.commonLabels }}
     {{- toYaml . | nindent 4 }}
     {{- end }}
-  annotations: {{- include "switchmaster.statefulSetAnnotations" . | nindent 4 }}
+  annotations: {{- include "switchmaster.statefulSetAnnotations" (list . "redis") | nindent 4 }}
 spec:
   replicas: {{ int64 .Values.replica.replicaCount }}
   serviceName: {{ $name }}-redis-headless
@@ -98,6 +98,7 @@ spec:
         {{- with .Values.replica.affinity }}
         {{- toYaml . | nindent 8 }}
         {{- end }}
+      topologySpreadConstraints: {{- toYaml .Values.replica.topologySpreadConstraints | nindent 8 }}
       containers:
         {{- if and (not .Values.tls.enabled) .Values.metrics.enabled }}
         - name: exporter
@@ -355,17 +356,6 @@ spec:
       initContainers: {{- toYaml . | nindent 8 }}
       {{- end }}
       {{- end }}
-      {{- end }}
-      {{- if .Values.replica.topologySpreadConstraints }}
-      topologySpreadConstraints: {{- toYaml .Values.replica.topologySpreadConstraints | nindent 8 }}
-      {{- else }}
-      topologySpreadConstraints:
-        - maxSkew: 1
-          topologyKey: topology.kubernetes.io/zone
-          whenUnsatisfiable: ScheduleAnyway
-          labelSelector:
-            matchLabels:
-              {{- include "switchmaster.selectorLabels" (list . "redis") | nindent 14 }}
       {{- end }}
   {{- if not .Values.cache.enabled }}
   volumeClaimTemplates:

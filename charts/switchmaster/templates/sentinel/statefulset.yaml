@@ -12,7 +12,7 @@ metadata:
     {{- with .Values.commonLabels }}
     {{- toYaml . | nindent 4 }}
     {{- end }}
-  annotations: {{- include "switchmaster.statefulSetAnnotations" . | nindent 4 }}
+  annotations: {{- include "switchmaster.statefulSetAnnotations" (list . "sentinel") | nindent 4 }}
 spec:
   replicas: {{ int64 .Values.sentinel.replicaCount }}
   serviceName: {{ $name }}-sentinel-headless
@@ -98,6 +98,7 @@ spec:
         {{- with .Values.sentinel.affinity }}
         {{- toYaml . | nindent 8 }}
         {{- end }}
+      topologySpreadConstraints: {{- toYaml .Values.sentinel.topologySpreadConstraints | nindent 8 }}
       containers:
         {{- if and (not .Values.tls.enabled) .Values.metrics.enabled }}
         - name: exporter
@@ -364,17 +365,6 @@ spec:
       initContainers: {{- toYaml . | nindent 8 }}
       {{- end }}
       {{- end }}
-      {{- end }}
-      {{- if .Values.sentinel.topologySpreadConstraints }}
-      topologySpreadConstraints: {{- toYaml .Values.sentinel.topologySpreadConstraints | nindent 8 }}
-      {{- else }}
-      topologySpreadConstraints:
-        - maxSkew: 1
-          topologyKey: topology.kubernetes.io/zone
-          whenUnsatisfiable: ScheduleAnyway
-          labelSelector:
-            matchLabels:
-              {{- include "switchmaster.selectorLabels" (list . "sentinel") | nindent 14 }}
       {{- end }}
   volumeClaimTemplates:
     - apiVersion: v1

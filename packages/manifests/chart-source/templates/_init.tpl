@@ -4,7 +4,7 @@ at once, before Helm changes anything. Helpers that check something print one "-
 */}}
 {{- define "switchmaster.init" }}
 {{- if not (hasKey . "Switchmaster") }}
-  {{- $_ := set . "Switchmaster" (dict "rules" (.Files.Get "files/rules.yaml" | fromYaml) "given" (dict) "noted" (list) "warnings" (list)) }}
+  {{- $_ := set . "Switchmaster" (dict "rules" (.Files.Get "files/rules.yaml" | fromYaml) "given" (dict) "nodeSpread" (dict) "templateHashes" (dict) "noted" (list) "warnings" (list)) }}
   {{- $_ = set . "Values" (deepCopy .Values) }}
   {{- $problems := include "switchmaster.collect" (list . "" .Values "") }}
   {{- with .Switchmaster.noted }}
@@ -14,6 +14,9 @@ at once, before Helm changes anything. Helpers that check something print one "-
     {{- $problems = print $problems (include (print "switchmaster." $step) $) }}
   {{- end }}
   {{- with trim $problems }}{{ fail (printf "the values were refused, and nothing was changed:\n%s" .) }}{{ end }}
+  {{- if .Switchmaster.live.isVisible }}
+    {{- range $group := keys .Switchmaster.nodeSpread | sortAlpha }}{{ include "switchmaster.fitSkew" (list $ $group) }}{{ end }}
+  {{- end }}
 {{- end }}
 {{- end }}
 

@@ -45,6 +45,14 @@ spec:
           whenUnsatisfiable: ScheduleAnyway
           labelSelector:
             matchLabels: { app.kubernetes.io/name: switchmaster, app.kubernetes.io/component: sentinel }
+        # A node gets a second pod only when every other has one. Without Honor, a tainted node such as the control plane would
+        # count as one that has none, and a cluster with fewer workers than pods would not schedule.
+        - maxSkew: 1
+          topologyKey: kubernetes.io/hostname
+          whenUnsatisfiable: DoNotSchedule
+          nodeTaintsPolicy: Honor
+          labelSelector:
+            matchLabels: { app.kubernetes.io/name: switchmaster, app.kubernetes.io/component: sentinel }
       containers:
         - name: sentinel
           image: redis:8.0

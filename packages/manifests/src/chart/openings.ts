@@ -62,7 +62,8 @@ const withLabelHelper = (labels: JsonObject): JsonObject => {
 }
 
 const annotationsOf = (key: string): string => {
-  if (key.startsWith('StatefulSet/')) return block('include "switchmaster.statefulSetAnnotations" .')
+  if (key.startsWith('StatefulSet/'))
+    return block(`include "switchmaster.statefulSetAnnotations" (list . "${nameIn(key)}")`)
   // Backups outlive the release, as the data volumes do.
   if (key.startsWith('PersistentVolumeClaim/'))
     return optional('merge (dict "helm.sh/resource-policy" "keep") .Values.commonAnnotations')

@@ -62,9 +62,8 @@ const openServerPod = (spec: JsonObject, container: string, values: string): voi
   const affinity = objectAt(spec, 'affinity') ?? {}
   keepUnless(affinity, 'podAntiAffinity', `hasKey ${values}.affinity "podAntiAffinity"`)
   affinity[inline('affinity')] = spread(`${values}.affinity`)
-  const spreading = `${values}.topologySpreadConstraints`
-  keepUnless(spec, 'topologySpreadConstraints', spreading)
-  spec[keyIf(spreading, 'topologySpreadConstraints')] = block(`toYaml ${spreading}`)
+  // _scheduling.tpl has merged the manifests' constraints into this value.
+  spec.topologySpreadConstraints = block(`toYaml ${values}.topologySpreadConstraints`)
   spec.automountServiceAccountToken = template('{{ .Values.serviceAccount.automountServiceAccountToken }}')
 }
 

@@ -56,7 +56,8 @@ export const podValues = (group: string, set: string): ChartValue[] => {
     },
     {
       path: 'topologySpreadConstraints',
-      description: 'Constraints that select these pods replace the default, which spreads them over zones if possible.',
+      description:
+        'Constraints that select these pods replace the default for zones. One for kubernetes.io/hostname also replaces the default for nodes.',
       initially: [],
       allows: OBJECTS,
       templated: true,

@@ -125,7 +125,7 @@ const SERVERS: readonly ChartValue[] = [
   {
     path: 'podAntiAffinityPreset',
     description:
-      'soft prefers separate nodes for the Redis pods and for the sentinels. hard requires them, and leaves a pod Pending otherwise.',
+      'With soft, two Redis pods or two sentinels share a node only if no other is schedulable. With hard they never do, and a pod stays Pending instead.',
     initially: 'soft',
     allows: { enum: ['soft', 'hard'] },
   },

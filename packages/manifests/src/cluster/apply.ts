@@ -12,6 +12,7 @@ import { FIELD_MANAGER, marked } from './managed.js'
 import { checkMemory } from './memory.js'
 import { checkSurroundings, checkWithoutNamespace, hasNamespace } from './preflight.js'
 import type { Progress } from './progress.js'
+import { fitSkews } from './skew.js'
 import { checkStorageClasses } from './storage-classes.js'
 import { waitReady } from './wait-ready.js'
 import { masterNameOf, workloadsOf } from './workloads.js'
@@ -96,9 +97,10 @@ export const apply = async (kubeConfig: KubeConfig, options: ApplyOptions = {}):
   const connection = await connect(kubeConfig, timeoutMs)
   return ending(signal, async () => {
     const made = await makePassword(connection, namespace, rest, signal)
-    const objects = made ? rendering({ password: made.password }) : rendered
+    const wanted = made ? rendering({ password: made.password }) : rendered
+    const { objects, warnings } = await fitSkews(connection, namespace, wanted, signal)
     await checkStorageClasses(connection, objects, signal)
-    for (const message of await checkMemory(connection, namespace, objects, signal))
+    for (const message of [...warnings, ...(await checkMemory(connection, namespace, objects, signal))])
       onProgress({ type: 'warning', message })
     if (await hasNamespace(connection, namespace, signal))
       await checkSurroundings(connection, namespace, options, objects, signal)

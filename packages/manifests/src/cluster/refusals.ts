@@ -1,7 +1,7 @@
-type Refusal = 'secretLacksKeys' | 'dataUnreadable' | 'passwordComesOrGoes' | 'storageClassChanges'
+type Refusal = 'secretLacksKeys' | 'dataUnreadable' | 'passwordComesOrGoes' | 'storageClassChanges' | 'podsShareNode'
 
 /**
- * What the loader and the Helm chart refuse alike, when they have looked at what runs. The chart is generated with templates in
+ * What the loader and the Helm chart refuse or warn of alike, when they have looked at what runs. The chart is generated with templates in
  * the place of the words.
  */
 export const REFUSALS: Readonly<Record<Refusal, (...words: string[]) => string>> = {
@@ -19,6 +19,10 @@ export const REFUSALS: Readonly<Record<Refusal, (...words: string[]) => string>>
   storageClassChanges: (set: string, before: string, after: string): string =>
     `The volumes of StatefulSet ${set} use ${before}, and Kubernetes cannot change that to ${after}. Keep the class, or ` +
     'start a second cluster and migrate to it (docs/existing-cluster.md).',
+
+  podsShareNode: (pods: string): string =>
+    `The pods ${pods} share a node. They may stay there, because their volumes may be unable to move. If you have another node, ` +
+    'separate them (docs/runbook.md#pods-share-a-node).',
 }
 
 /** How several keys stand in `secretLacksKeys`. */

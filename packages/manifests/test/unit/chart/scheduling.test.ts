@@ -26,6 +26,10 @@ const inNamespaces = (operator: string, ...values: string[]) => ({
 const POD_NAME = 'statefulset.kubernetes.io/pod-name'
 const requiring = (...terms: JsonObject[]) => ({ podAntiAffinity: { [REQUIRED]: terms } })
 const FOREIGN = rule({ [NAME]: 'redis' })
+const OVER_ZONES = { ...ownRule('redis', ZONE), maxSkew: 1, whenUnsatisfiable: 'ScheduleAnyway' }
+const OVER_NODES = { ...ownRule('redis'), maxSkew: 1, whenUnsatisfiable: 'DoNotSchedule', nodeTaintsPolicy: 'Honor' }
+const OWN_ZONES = { ...OVER_ZONES, whenUnsatisfiable: 'DoNotSchedule' }
+const OWN_NODES = { ...OVER_ZONES, topologyKey: NODE }
 
 const scheduled = async (values: JsonObject, helm?: string) => {
   const { objects, warnings } = await releaseOf({ auth: { password: 'x' }, ...values }, helm ? { helm } : {})
@@ -36,7 +40,7 @@ const scheduled = async (values: JsonObject, helm?: string) => {
 
 describe.skipIf(helmMissing)("a user's scheduling rules", { timeout: 60_000 }, () => {
   it.for(HELMS)("are added to the chart's if they select other pods, with %s", async (helm) => {
-    const constraint = { ...FOREIGN, maxSkew: 1, whenUnsatisfiable: 'DoNotSchedule' }
+    const constraint = { ...FOREIGN, topologyKey: 'rack', maxSkew: 1, whenUnsatisfiable: 'DoNotSchedule' }
     const usual = await scheduled({}, helm)
     const given = await scheduled({ affinity: requiring(FOREIGN), topologySpreadConstraints: [constraint] }, helm)
     for (const set of ['redis', 'sentinel'] as const) {
@@ -59,7 +63,21 @@ describe.skipIf(helmMissing)("a user's scheduling rules", { timeout: 60_000 }, (
       },
     })
     expect(redis.affinity).toEqual(requiring(FOREIGN, ownRule('redis')))
-    expect(redis.topologySpreadConstraints).toEqual([{ ...ownRule('redis', ZONE), ...soft }])
+    expect(redis.topologySpreadConstraints).toEqual([{ ...ownRule('redis', ZONE), ...soft }, OVER_NODES])
+  })
+
+  it.for<[string, JsonObject, JsonObject[]]>([
+    ['a constraint for zones', { topologySpreadConstraints: [OWN_ZONES] }, [OWN_ZONES, OVER_NODES]],
+    ['a constraint for nodes', { topologySpreadConstraints: [OWN_NODES] }, [OWN_NODES]],
+    [
+      'a constraint for the nodes of other pods',
+      { topologySpreadConstraints: [{ ...OWN_NODES, ...FOREIGN }] },
+      [OVER_ZONES, OVER_NODES],
+    ],
+    ['an anti-affinity', { affinity: requiring(ownRule('redis', ZONE)) }, [OVER_ZONES, OVER_NODES]],
+    ["an affinity to other pods' nodes", { affinity: { podAffinity: { [REQUIRED]: [FOREIGN] } } }, [OVER_ZONES]],
+  ])('end the spread over nodes only if they decide on nodes themselves: %s', async ([, replica, expected]) => {
+    expect((await scheduled({ replica })).redis.topologySpreadConstraints).toEqual(expected)
   })
 
   it.for<[string, JsonObject[], boolean]>([
