@@ -10,7 +10,8 @@ metadata:
   namespace: {{ include "switchmaster.namespace" . | quote }}
   labels:
     {{- include "switchmaster.selectorLabels" (list . "backup") | nindent 4 }}
-    {{- with .Values.commonLabels }}
+    switchmaster.dev/backups: "true"
+    {{- with omit .Values.commonLabels "switchmaster.dev/backups" }}
     {{- toYaml . | nindent 4 }}
     {{- end }}
   {{- with merge (dict "helm.sh/resource-policy" "keep") .Values.commonAnnotations }}

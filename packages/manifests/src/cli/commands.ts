@@ -74,7 +74,7 @@ const GROUPS: readonly FlagGroup[] = [
   {
     heading: 'Options of delete',
     commands: ['delete'],
-    flags: [['--volumes', 'also delete the volumes and their data']],
+    flags: [['--volumes', 'also delete the data volumes, but not the backups']],
   },
   {
     heading: 'Options for a running cluster',

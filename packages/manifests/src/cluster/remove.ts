@@ -14,7 +14,7 @@ import { findTargets, type Target } from './targets.js'
 
 /** The options of {@link remove}. */
 export interface RemoveOptions extends RenderOptions {
-  /** Also deletes the volumes and their data. Default: false. */
+  /** Also deletes the data volumes. The backup volume is always kept. Default: false. */
   readonly volumes?: boolean | undefined
   /** How long to wait until the pods are gone, in milliseconds. Default: 180,000. */
   readonly timeoutMs?: number | undefined
@@ -35,6 +35,9 @@ export interface Removed {
 
 const NEVER = new AbortController().signal
 
+/** Whoever deletes the data may want to restore a backup next. */
+const NOT_BACKUPS = 'app.kubernetes.io/component!=backup'
+
 const deleteOne = async (connection: Connection, target: Target, signal: AbortSignal): Promise<boolean> => {
   const drop = () =>
     connection.objects.delete(target as KubernetesObject, undefined, undefined, undefined, undefined, 'Background')
@@ -47,7 +50,7 @@ const deleteOne = async (connection: Connection, target: Target, signal: AbortSi
 /**
  * Deletes a cluster: the objects that {@link apply} created for this namespace and name, and the objects that these
  * options render if they carry the manifests' labels. Other objects with the same names are kept and reported.
- * Volumes are kept unless `volumes` is true. Objects that no longer exist are skipped.
+ * Only the data volumes are deleted if `volumes` is true, and no volume otherwise. Objects that no longer exist are skipped.
  *
  * @throws {@link ManifestsError}
  *
@@ -84,14 +87,20 @@ export const remove = async (kubeConfig: KubeConfig, options: RemoveOptions = {}
     const at = { namespace, labelSelector: clusterSelector(options.name) }
     await awaitNone(connection, 'pods', () => connection.core.listNamespacedPod(at), timeoutMs, signal)
     onProgress({ type: 'gone' })
-    const list = () => connection.core.listNamespacedPersistentVolumeClaim(at)
-    const claims = await request(connection, `the list of volumes in ${namespace}`, list, signal)
-    const names = claims.items.map(({ metadata }) => metadata?.name ?? '')
+    const claims = (selector: string) => () =>
+      connection.core.listNamespacedPersistentVolumeClaim({ namespace, labelSelector: selector })
+    const namesOf = async (selector: string): Promise<string[]> => {
+      const { items } = await request(connection, `the list of volumes in ${namespace}`, claims(selector), signal)
+      return items.map(({ metadata }) => metadata?.name ?? '')
+    }
     if (volumes) {
-      for (const name of names)
+      const data = `${at.labelSelector},${NOT_BACKUPS}`
+      for (const name of await namesOf(data))
         await drop({ apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { name, namespace } })
-      await awaitNone(connection, 'volumes', list, timeoutMs, signal)
-    } else if (names.length > 0) onProgress({ type: 'kept', kind: 'PersistentVolumeClaim', names })
-    return { namespace, deleted, leftAlone: foreign, keptVolumes: volumes ? [] : names }
+      await awaitNone(connection, 'volumes', claims(data), timeoutMs, signal)
+    }
+    const keptVolumes = await namesOf(at.labelSelector)
+    if (keptVolumes.length > 0) onProgress({ type: 'kept', kind: 'PersistentVolumeClaim', names: keptVolumes })
+    return { namespace, deleted, leftAlone: foreign, keptVolumes }
   })
 }

@@ -54,10 +54,12 @@ const resourcesOf = (path: string) =>
     .find(([api]) => api === path)?.[1]
     .map((kind) => ({ kind, name: plural(kind), namespaced: kind !== 'Namespace' && kind !== 'StorageClass' }))
 
-const selects = (selector: string, labels: Readonly<Record<string, string>> = {}): boolean =>
+/** Whether a label selector without set operators matches these labels. */
+export const selects = (selector: string, labels: Readonly<Record<string, string>> = {}): boolean =>
   selector.split(',').every((part) => {
     const [key = '', value] = part.replace(/^!/, '').split('=')
     if (part.startsWith('!')) return labels[key] === undefined
+    if (key.endsWith('!')) return labels[key.slice(0, -1)] !== value
     return value === undefined ? part === '' || labels[key] !== undefined : labels[key] === value
   })
 

@@ -6,6 +6,7 @@ import { render } from '../../src/render/render.js'
 import { fakeKubernetes } from './fake-kubernetes.js'
 
 const NAMESPACE = '/api/v1/namespaces/shop'
+const CLAIMS = `${NAMESPACE}/persistentvolumeclaims`
 const SETS = '/apis/apps/v1/namespaces/shop/statefulsets'
 const REASON = 'it has no label app.kubernetes.io/name=switchmaster'
 
@@ -54,6 +55,17 @@ describe('remove', () => {
     ])
     expect(told).toContainEqual({ type: 'left-alone', kind: 'StatefulSet', name: 'redis', reason: REASON })
     expect(kubernetes.objects.size).toBe(3)
+  })
+
+  it('keeps the backups when it deletes the data, and says so', async () => {
+    const labels = { 'app.kubernetes.io/name': 'switchmaster', 'app.kubernetes.io/component': 'redis' }
+    await using kubernetes = await fakeKubernetes({ [NAMESPACE]: {} })
+    await apply(kubernetes.kubeConfig, { namespace: 'shop', wait: false, overlays: ['backup'] })
+    kubernetes.objects.set(`${CLAIMS}/data-redis-0`, { metadata: { name: 'data-redis-0', labels } })
+    const { keptVolumes, told } = await gone(kubernetes, { overlays: ['backup'], volumes: true })
+    expect([...kubernetes.objects.keys()]).toEqual([NAMESPACE, `${CLAIMS}/redis-backup`])
+    expect(keptVolumes).toEqual(['redis-backup'])
+    expect(told).toContainEqual({ type: 'kept', kind: 'PersistentVolumeClaim', names: keptVolumes })
   })
 
   it('deletes one cluster and not the other', async () => {
