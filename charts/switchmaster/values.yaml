@@ -85,6 +85,9 @@ commonConfiguration: ""
 # Only warns of sizes and lines of redis.conf with which Redis would be OOMKilled or fail to start. For a release that already runs with them under Argo CD, or a server that is newer than the chart.
 allowUnsafeSettings: false
 
+# After so many seconds, the pods that are present start without the absent ones, which can lose data. Empty means that they wait for the pods that may have the newest data, or for `kubectl switchmaster recover`.
+awaitSeconds: ""
+
 persistence:
   # The size of each Redis pod's volume. Kubernetes cannot change it in an existing StatefulSet.
   size: 8Gi

@@ -31,6 +31,7 @@ paths:
   - tls.certCAFilename
   - commonConfiguration
   - allowUnsafeSettings
+  - awaitSeconds
   - persistence.size
   - persistence.storageClass
   - podAntiAffinityPreset
@@ -259,6 +260,8 @@ values:
     templated: true
   allowUnsafeSettings:
     default: false
+  awaitSeconds:
+    default: ""
   persistence.size:
     default: 8Gi
     form:

@@ -16,6 +16,9 @@ sentinel.conf: {{ .Files.Get "files/base/sentinel.conf" | toJson }}
 {{- with .Values.join }}
 join: {{ quote . }}
 {{- end }}
+{{- with include "switchmaster.awaitSeconds" . }}
+await-seconds: {{ quote . }}
+{{- end }}
 {{- with include "switchmaster.redisConf" . }}
 redis.conf: {{- toYaml . | nindent 2 }}
 {{- end }}

@@ -104,6 +104,11 @@ items:
 {{- if ne $count (int (get .Switchmaster.rules.values "replica.replicaCount").default) }}{{ $count }}{{ end }}
 {{- end }}
 
+{{/* Prints nothing if the value is not set, and 0 if it is 0. */}}
+{{- define "switchmaster.awaitSeconds" }}
+{{- if toString .Values.awaitSeconds }}{{ int64 .Values.awaitSeconds }}{{ end }}
+{{- end }}
+
 {{- define "switchmaster.redisConf" }}
 {{- list .Values.commonConfiguration .Values.replica.configuration | compact | join "\n" | replace "\r\n" "\n" | replace "\r" "\n" | trimPrefix "\ufeff" | trim }}
 {{- end }}

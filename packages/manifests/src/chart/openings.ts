@@ -24,6 +24,7 @@ const COMPUTED: Readonly<Record<string, string>> = {
   ),
   'ConfigMap/redis-switches/data/redis-pods': template('{{ include "switchmaster.podCountSwitch" . | quote }}'),
   'ConfigMap/redis-switches/data/previous-redis.conf': optionalText('include "switchmaster.previousRedisConf" .'),
+  'ConfigMap/redis-config/data/await-seconds': optionalText('include "switchmaster.awaitSeconds" .'),
   'ConfigMap/redis-config/data/redis.conf': optional('include "switchmaster.redisConf" .'),
   [`ConfigMap/redis-config/data/${inline('external')}`]: spread(
     'include "switchmaster.externalAddresses" . | fromYaml',

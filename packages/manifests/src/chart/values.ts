@@ -111,6 +111,13 @@ const SERVERS: readonly ChartValue[] = [
     initially: false,
   },
   {
+    path: 'awaitSeconds',
+    description:
+      'After so many seconds, the pods that are present start without the absent ones, which can lose data. Empty means that they wait for the pods that may have the newest data, or for `kubectl switchmaster recover`.',
+    initially: '',
+    allows: { type: ['integer', 'string', 'null'], minimum: 0, pattern: '^(0|[1-9][0-9]*)?$' },
+  },
+  {
     path: 'persistence.size',
     description: "The size of each Redis pod's volume. Kubernetes cannot change it in an existing StatefulSet.",
     at: [claimSize('redis')],

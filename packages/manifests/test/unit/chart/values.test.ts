@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { valueAt } from '../../../src/chart/places.js'
-import type { JsonObject } from '../../../src/kustomize/json.js'
+import type { Json, JsonObject } from '../../../src/kustomize/json.js'
 import { readFolder } from '../../../src/render/manifests-folder.js'
 import { CHART, find, folderWith, HELMS, helmMissing, objectsOf, parentOf, problemsOf, runHelm } from './helm.js'
 
@@ -220,5 +220,23 @@ describe.skipIf(helmMissing)('the values of the chart', { timeout: 60_000 }, () 
     expect(await problemsOf(clash, { helm, chart: parent.path })).toEqual([
       expect.stringContaining('both use the name prefix orders'),
     ])
+  })
+})
+
+describe.skipIf(helmMissing)('awaitSeconds', { timeout: 60_000 }, () => {
+  it.for<[Json, string | undefined]>([
+    ['', undefined],
+    [null, undefined],
+    [0, '0'],
+    ['90', '90'],
+    [3_600_000, '3600000'],
+  ])('%j gives the setting %j', async ([awaitSeconds, expected]) => {
+    const objects = await objectsOf({ auth: { password: 'x' }, awaitSeconds })
+    const config = objects.find((object) => valueAt(object, ['data', 'master-name']) !== undefined)
+    expect(valueAt(config, ['data', 'await-seconds'])).toBe(expected)
+  })
+
+  it.for([-1, 1.5, '5m', '010', true])('%j is refused', async (awaitSeconds) => {
+    await expect(objectsOf({ auth: { password: 'x' }, awaitSeconds })).rejects.toThrow('awaitSeconds')
   })
 })
