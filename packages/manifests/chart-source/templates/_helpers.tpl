@@ -157,3 +157,23 @@ imagePullPolicy: {{ .Values.image.pullPolicy }}
 resources: { requests: { cpu: 10m, memory: 32Mi }, limits: { memory: 64Mi } }
 securityContext: { allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: { drop: [ALL] } }
 {{- end }}
+
+{{/* Ends the only container of such a pod with the mounts of the passwords and certificates, and adds their volumes. */}}
+{{- define "switchmaster.taskCredentials" }}
+    volumeMounts:
+      - { name: auth, mountPath: /auth, readOnly: true }
+      {{- if .Values.tls.enabled }}
+      - { name: tls, mountPath: /tls, readOnly: true }
+      {{- end }}
+volumes:
+  - name: auth
+    secret:
+      {{- include "switchmaster.authSecret" . | nindent 6 }}
+      defaultMode: 288
+  {{- if .Values.tls.enabled }}
+  - name: tls
+    secret:
+      {{- include "switchmaster.tlsSecret" . | nindent 6 }}
+      defaultMode: 288
+  {{- end }}
+{{- end }}

@@ -7,6 +7,7 @@ import { render } from '../render/render.js'
 import { type Connection, connect, create, isMissing, request } from './connection.js'
 import { failuresOf } from './failures.js'
 import { findGrowths, rehearsal, release } from './growth.js'
+import { notifyLastPod, setThatShrinksToOne } from './last-pod.js'
 import { makePassword } from './make-password.js'
 import { FIELD_MANAGER, marked } from './managed.js'
 import { checkMemory } from './memory.js'
@@ -129,7 +130,10 @@ export const apply = async (kubeConfig: KubeConfig, options: ApplyOptions = {}):
       await release(connection, namespace, name, timeoutMs, signal)
       onProgress({ type: 'released', kind: 'StatefulSet', name })
     }
+    const lastSet = await setThatShrinksToOne(connection, namespace, objects, signal)
     for (const object of objects) await carryOut(object)
+    const unnotified = lastSet && (await notifyLastPod(connection, namespace, lastSet, signal))
+    if (unnotified) onProgress({ type: 'warning', message: unnotified })
     if (made) onProgress({ type: 'password-made', name: made.name })
     if (!wait) return { namespace, objects, master: undefined }
     const isExtensible = options.timeoutMs === undefined

@@ -1,4 +1,5 @@
 import { orMissing, request } from '../cluster/connection.js'
+import { notifyLastPod } from '../cluster/last-pod.js'
 import { refuse } from '../errors.js'
 import { inPod, type LiveCluster, runningPods } from './live-cluster.js'
 import { patchSet, patchSwitches } from './patches.js'
@@ -34,6 +35,8 @@ export const scale = async (cluster: LiveCluster, steps: Steps, replicas: number
   await steps.change(`scale ${prefix}redis from ${before} to ${replicas}`, async () => {
     await patchSwitches(cluster, { 'redis-pods': String(replicas) })
     await patchSet(cluster, 'redis', { spec: { replicas } })
+    const unnotified = replicas === 1 && (await notifyLastPod(connection, namespace, `${prefix}redis`, signal))
+    if (unnotified) steps.say(unnotified)
   })
   await untilReady(cluster, steps)
   steps.say(

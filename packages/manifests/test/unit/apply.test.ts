@@ -29,6 +29,17 @@ describe('apply', () => {
     )
   })
 
+  it('has the kubelet refresh the last pod after a scale-down to one, and only warns if it may not', async () => {
+    await using kubernetes = await fakeKubernetes({ [NAMESPACE]: {} })
+    kubernetes.fault = (request) => (request === `PATCH ${NAMESPACE}/pods/redis-0` ? { status: 403 } : undefined)
+    const told: Progress[] = []
+    for (const replicas of [3, 1])
+      await apply(kubernetes.kubeConfig, options({ replicas, noPassword: true, onProgress: (one) => told.push(one) }))
+    expect(told.filter(({ type }) => type === 'warning')).toEqual([
+      { type: 'warning', message: expect.stringContaining('redis-0 may refuse writes') },
+    ])
+  })
+
   it('makes no namespace for a cluster whose Secret cannot be there', async () => {
     await using kubernetes = await fakeKubernetes()
     for (const more of [{ overlays: ['tls'] }, { secret: 'mine' }])

@@ -25,19 +25,4 @@ spec:
         {{- if .Values.tls.enabled }}
         - { name: TLS_HOSTS, value: {{ include "switchmaster.tlsHosts" . | quote }} }
         {{- end }}
-      volumeMounts:
-        - { name: auth, mountPath: /auth, readOnly: true }
-        {{- if .Values.tls.enabled }}
-        - { name: tls, mountPath: /tls, readOnly: true }
-        {{- end }}
-  volumes:
-    - name: auth
-      secret:
-        {{- include "switchmaster.authSecret" . | nindent 8 }}
-        defaultMode: 288
-    {{- if .Values.tls.enabled }}
-    - name: tls
-      secret:
-        {{- include "switchmaster.tlsSecret" . | nindent 8 }}
-        defaultMode: 288
-    {{- end }}
+  {{- include "switchmaster.taskCredentials" . | indent 2 }}

@@ -365,15 +365,24 @@ refusal_by_master() {
 # is_rescaled: reads the switch redis-pods again, and succeeds if the server is configured for another number.
 is_rescaled() { count_pods && [ "$REPLICAS" != "$monitor_pod_count" ]; }
 
+configured_min_replicas() {
+  settings | awk 'tolower($1) ~ /^min-(replicas|slaves)-to-write$/ { gsub(/[^0-9]/, "", $2); value = $2 } END { print value + 0 }'
+}
+
 # apply_scale: sets min-replicas-to-write as redis-conf.sh would, once the number has crossed three. Does nothing while that would
 # stop the writes, or would undo refuse_writes; the next call tries again.
 apply_scale() {
   local wanted
+  # The chart's scale-to-one.sh, or an operator, may have let a lone master write. Unless the switch follows, a replica ends that.
+  if [ "$node_role $node_replica_count" = 'master 0' ] && [ "$monitor_pod_count" -ge 3 ] &&
+    [ "$(ask_self CONFIG GET min-replicas-to-write | tail -n 1)" = 0 ] && [ "$(configured_min_replicas)" != 0 ]; then
+    log 'min-replicas-to-write was set to 0, so this master accepts writes without a replica'
+    monitor_pod_count=1
+  fi
   is_rescaled || return 0
   if [ $((REPLICAS < 3)) -ne $((monitor_pod_count < 3)) ]; then
     wanted=0
-    [ "$REPLICAS" -lt 3 ] ||
-      wanted=$(settings | awk 'tolower($1) ~ /^min-(replicas|slaves)-to-write$/ { gsub(/[^0-9]/, "", $2); value = $2 } END { print value + 0 }')
+    [ "$REPLICAS" -lt 3 ] || wanted=$(configured_min_replicas)
     [ "$node_role" != master ] || [ "$node_replica_count" -ge "$wanted" ] || return 0
     case $(ask_self CONFIG GET min-replicas-to-write | tail -n 1) in '' | 1000) return 0 ;; esac
     [ "$(ask_self CONFIG SET min-replicas-to-write "$wanted")" = OK ] || return 0

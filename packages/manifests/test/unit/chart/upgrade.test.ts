@@ -83,6 +83,16 @@ const classChanges = (set: string) =>
   REFUSALS.storageClassChanges(`orders-${set}`, 'StorageClass fast', 'StorageClass slow')
 
 describe.skipIf(helmMissing)('an upgrade of a running release', { timeout: 60_000 }, () => {
+  it.for([
+    { from: 3, to: 1, jobs: 1 },
+    { from: 3, to: 2, jobs: 0 },
+    { from: 1, to: 1, jobs: 0 },
+  ])('from $from pods to $to has $jobs Jobs that let the last pod write', async ({ from, to, jobs }) => {
+    await using kubernetes = await running({ replicas: from })
+    const objects = await objectsOf({ ...SAME, replica: { replicaCount: to } }, { cluster: kubernetes.kubeConfig })
+    expect(objects.filter(({ kind }) => kind === 'Job')).toHaveLength(jobs)
+  })
+
   it.for<[string, JsonObject, string[]]>([
     ['no change', {}, []],
     [
@@ -246,6 +256,7 @@ describe.skipIf(helmMissing)('an upgrade of a running release', { timeout: 60_00
     expect(valueAt(set, ['metadata', 'annotations'])).toEqual({
       'switchmaster.dev/chart': 'charts/cache',
       'switchmaster.dev/ignores-global-storage-class': 'true',
+      'switchmaster.dev/template-hash': expect.any(String),
     })
   })
 
