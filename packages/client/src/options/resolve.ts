@@ -1,6 +1,7 @@
 import type { RedisOptions } from 'ioredis'
 import { configError } from '../base/errors.js'
 import { checkSeeds, parseNatMap, parsePort } from './address.js'
+import { acceptingAnnounced } from './announced-names.js'
 import { resolveCache } from './cache.js'
 import { resolveFailover, TIMING } from './defaults.js'
 import { constant, locate, type OptionSources, unlessOff, VARIABLES, variable } from './environment.js'
@@ -163,6 +164,16 @@ const withNatMap = (merged: Merged, environment: OptionSources | undefined): Mer
   return map ? fillIn(merged, { source: map.source, values: { natMap: parseNatMap(map.read(), map.source) } }) : merged
 }
 
+/** The option `natMap` leaves TLS as it is in ioredis, because a program can pass its own check with it. */
+const throughNatMap = (tls: ReturnType<typeof tlsSources>, { values, sources }: Merged): typeof tls => {
+  if (!sources.get('natMap')?.startsWith(VARIABLES.natMap)) return tls
+  const map = values.natMap as ReturnType<typeof parseNatMap>
+  return {
+    tls: tls.tls && acceptingAnnounced(tls.tls, map),
+    sentinelTLS: tls.sentinelTLS && acceptingAnnounced(tls.sentinelTLS, map),
+  }
+}
+
 const resolveSentinel = (
   { merged: given, tlsScheme, environment }: Settings,
   behaviour: Behaviour,
@@ -181,7 +192,7 @@ const resolveSentinel = (
     password: textSource('password', merged, environment),
     sentinelUsername: textSource('sentinelUsername', merged, environment),
     sentinelPassword: textSource('sentinelPassword', merged, environment),
-    ...tlsSources(merged, tlsScheme, environment),
+    ...throughNatMap(tlsSources(merged, tlsScheme, environment), merged),
   } as SecretSources
   const secrets = readSecrets(sources)
   const sentinelCredentials = providerIn(merged, 'sentinelCredentials')

@@ -1,3 +1,4 @@
+import type { PeerCertificate } from 'node:tls'
 import { describe, expect, it } from 'vitest'
 import { resolveIn, sentinelIn, sourceOf } from './support.js'
 
@@ -23,4 +24,32 @@ describe('REDIS_NAT_MAP', () => {
       expect(() => resolveIn({ env: { ...env, REDIS_NAT_MAP: map } })).toThrow(/REDIS_NAT_MAP/)
     },
   )
+})
+
+describe('with REDIS_NAT_MAP and TLS', () => {
+  const tunnelled = {
+    REDIS_SENTINELS: '127.0.0.1:7001',
+    REDIS_NAT_MAP: 'redis-0.shop:6379=127.0.0.1:7000,redis-1.shop:6379=gateway:7000',
+    REDIS_TLS_CA: '-----BEGIN CERTIFICATE-----',
+  }
+
+  it.each([
+    ['127.0.0.1', 'redis-0.shop', true],
+    ['gateway', 'gateway', true],
+    ['127.0.0.1', 'redis-1.shop', false],
+    ['127.0.0.1', 'stranger', false],
+    ['elsewhere', 'redis-0.shop', false],
+  ])('at %s, a certificate for %s is accepted: %s', (host, name, isAccepted) => {
+    const { tls, sentinelTLS } = sentinelIn({ env: tunnelled }).readSecrets()
+    const certificate = { subject: {}, subjectaltname: `DNS:${name}` } as PeerCertificate
+    for (const side of [tls, sentinelTLS])
+      expect(side?.checkServerIdentity?.(host, certificate)).toEqual(isAccepted ? undefined : expect.any(Error))
+  })
+
+  it("a program's own check wins", () => {
+    const checkServerIdentity = (): undefined => undefined
+    expect(sentinelIn({ env: tunnelled }, { tls: { checkServerIdentity } }).readSecrets().tls).toEqual({
+      checkServerIdentity,
+    })
+  })
 })
