@@ -44,13 +44,21 @@ export const readWhereabouts = (text: string): Whereabouts => {
   return { servers, secrets: Object.fromEntries(secrets) }
 }
 
-/** Asks the first pod that runs: all of them know it. */
+const TIMEOUT_MS = 20_000
+
+/** Every pod knows it. Several are asked at once, because one on a lost node is still listed as running, and never replies. */
 export const whereaboutsOf = async (cluster: LiveCluster): Promise<Whereabouts> => {
-  const [pod] = [...(await runningPods(cluster, 'sentinel')), ...(await runningPods(cluster, 'redis'))]
-  if (pod === undefined)
-    throw new ManifestsError(
-      'NOT_READY',
-      'Cannot look up the addresses, because no pod is running. Run status to see why.',
-    )
-  return readWhereabouts(await inPod(cluster, pod, SCRIPT))
+  let failure: unknown = new ManifestsError(
+    'NOT_READY',
+    'Cannot look up the addresses, because no pod is running. Run status to see why.',
+  )
+  for (const component of ['sentinel', 'redis'] as const) {
+    const pods = await runningPods(cluster, component)
+    try {
+      return readWhereabouts(await Promise.any(pods.map((pod) => inPod(cluster, pod, SCRIPT, TIMEOUT_MS))))
+    } catch (error) {
+      failure = (error as AggregateError).errors[0] ?? failure
+    }
+  }
+  throw failure
 }

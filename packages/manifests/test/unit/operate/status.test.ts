@@ -1,6 +1,7 @@
 import type { Writable } from 'node:stream'
 import { describe, expect, it } from 'vitest'
 import { systemClock } from '../../../src/cluster/clock.js'
+import { whereaboutsOf } from '../../../src/operate/forward/whereabouts.js'
 import type { LiveCluster } from '../../../src/operate/live-cluster.js'
 import { masterOf, statusOf } from '../../../src/operate/status.js'
 import { withFullNames } from '../../../src/operate/status-report.js'
@@ -115,4 +116,15 @@ it('the master is found in a degraded cluster, so that a switchover remains poss
   }
   expect(await masterOf(clusterWith(degraded))).toBe('orders-redis-0')
   await expect(masterOf(clusterWith(degraded, ['sentinel-0']))).rejects.toThrow('No pod can name the master')
+})
+
+it.each([
+  ['another sentinel', ['sentinel-0', 'sentinel-1']],
+  ['a Redis pod', ['sentinel-0', 'sentinel-1', 'sentinel-2', 'redis-0']],
+])('forward asks %s for the addresses if pods on lost nodes are still listed as running', async (_, lost) => {
+  const outputs = PODS.map((pod) => [
+    pod,
+    [lost.includes(pod) ? new Error('no route to host') : 'redis-0 10.0.0.1 6379 6379\nexit code 0'],
+  ])
+  expect((await whereaboutsOf(clusterWith(Object.fromEntries(outputs)))).servers).toHaveLength(1)
 })
