@@ -36,6 +36,7 @@ export const OPTIONS = {
   },
   to: { type: 'string', value: 'HOST:PORT', summary: 'the replica to promote (default: the one Sentinel prefers)' },
   'dry-run': { type: 'boolean', summary: 'check the preconditions and change nothing' },
+  'accept-data-loss': { type: 'boolean', summary: 'promote the best reachable node, and give up what it lacks' },
   help: { type: 'boolean', short: 'h', summary: 'print this help' },
   version: { type: 'boolean', short: 'v', summary: 'print the version' },
 } as const
@@ -63,6 +64,7 @@ export type CommandName =
   | 'watch'
   | 'events'
   | 'switchover'
+  | 'recover'
   | 'exec'
   | 'env'
   | 'completion'
@@ -104,6 +106,13 @@ export const COMMANDS: Readonly<Record<CommandName, CommandHelp>> = {
       'The master pauses writes until the replica has caught up. Requires the ACL permissions for a switchover ' +
       '(see docs/security.md). If a precondition fails, prints the reason and changes nothing.',
     options: ['to', 'dry-run', 'json'],
+  },
+  recover: {
+    summary: 'end the wait for lost machines by promoting the best reachable node',
+    details:
+      'Shows what each reachable node has and which nodes are missing. Without --accept-data-loss, it changes ' +
+      'nothing, and exits with 1 if there is no master. See "Two machines are lost" in docs/runbook.md.',
+    options: ['accept-data-loss'],
   },
   exec: {
     summary: 'run a program, replacing {host}, {port} or {address} with the address of the master',

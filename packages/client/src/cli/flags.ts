@@ -24,6 +24,7 @@ export interface Flags {
   readonly ready: boolean
   readonly to?: string
   readonly dryRun: boolean
+  readonly acceptDataLoss: boolean
   /** The codes of the warnings that `doctor` accepts. */
   readonly accept: readonly string[]
   /** What stands behind the command. */
@@ -139,6 +140,7 @@ const read = (args: readonly string[]): Request => {
     check,
     ready,
     dryRun,
+    acceptDataLoss: values['accept-data-loss'] ?? false,
     accept,
     operands: more,
   }

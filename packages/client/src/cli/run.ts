@@ -27,6 +27,8 @@ const perform = async (command: CommandName, flags: Flags, surroundings: Surroun
       return (await import('./live/events.js')).events(flags, surroundings)
     case 'switchover':
       return (await import('./switchover.js')).switchover(flags, surroundings)
+    case 'recover':
+      return (await import('./recover/recover.js')).recover(flags, surroundings)
     case 'exec':
       return (await import('./exec.js')).exec(flags, surroundings)
     case 'completion':

@@ -24,10 +24,11 @@ export const readVoter = (report: SentinelReport, [id, vote, hello]: readonly Re
 }
 
 /** The sender is a peer as the receiver lists it, because a hello changes the address that is stored for its sender. */
-export const hello = ({ peer, record }: SentinelReport, { host, port }: Address, epoch: number): string[] => [
-  ...HELLO,
-  [peer?.ip, peer?.port, peer?.runid, epoch, record.name, host, port, epoch].join(),
-]
+export const hello = (
+  { peer, record }: Pick<SentinelReport, 'peer' | 'record'>,
+  { host, port }: Address,
+  epoch: number,
+): string[] => [...HELLO, [peer?.ip, peer?.port, peer?.runid, epoch, record.name, host, port, epoch].join()]
 
 interface Situation {
   /** What the sentinel that was asked to fail over had reported before. */

@@ -82,6 +82,11 @@ const GROUPS: readonly FlagGroup[] = [
     flags: [['--dry-run', 'print the steps without changing anything']],
   },
   {
+    heading: 'Options of recover',
+    commands: ['recover'],
+    flags: [['--accept-data-loss', 'promote the best reachable pod, and give up what it lacks']],
+  },
+  {
     heading: 'Connection options (all but render)',
     commands: ['apply', 'delete', ...operating],
     flags: [

@@ -35,6 +35,7 @@ export interface Order {
   readonly context: string | undefined
   readonly timeoutMs: number | undefined
   readonly dryRun: boolean
+  readonly acceptDataLoss: boolean
 }
 
 /** What is to be done. */
@@ -69,7 +70,7 @@ type TextOption =
 type Values = Partial<
   Record<TextOption, string> &
     Record<'overlay' | 'label', string[]> &
-    Record<'classic' | 'password' | 'createNamespace' | 'wait' | 'volumes' | 'dryRun', boolean>
+    Record<'classic' | 'password' | 'createNamespace' | 'wait' | 'volumes' | 'dryRun' | 'acceptDataLoss', boolean>
 >
 
 class Misuse extends Error {}
@@ -127,14 +128,24 @@ const givenFlags = (root: Command, command: Command): string[] =>
 const requestOf = (root: Command, chosen: Command, environment: NodeJS.ProcessEnv): Request => {
   const values = root.opts<Values>()
   const given = givenFlags(root, chosen)
-  const { namespace, name, kubeconfig, context, dryRun = false } = values
+  const { namespace, name, kubeconfig, context, dryRun = false, acceptDataLoss = false } = values
   const timeoutMs = timeout(values.timeout)
   const command = chosen.name()
   if (isOperation(command))
     return {
       type: 'operate',
       ...unitWarning(values.timeout),
-      order: { operation: command, rest: chosen.args, namespace, name, kubeconfig, context, timeoutMs, dryRun },
+      order: {
+        operation: command,
+        rest: chosen.args,
+        namespace,
+        name,
+        kubeconfig,
+        context,
+        timeoutMs,
+        dryRun,
+        acceptDataLoss,
+      },
     }
   if (!values.password && (environment.REDIS_PASSWORD || environment.REDIS_SENTINEL_PASSWORD || values.secret))
     throw new Misuse('--no-password cannot be combined with --secret, REDIS_PASSWORD or REDIS_SENTINEL_PASSWORD.')

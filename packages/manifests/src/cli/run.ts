@@ -92,7 +92,7 @@ const operate = async (order: Order, { stdout, signal }: Surroundings): Promise<
   await ending(signal, async () => {
     const namespace = namespaceOf(kubeConfig, order.namespace)
     const cluster = await findCluster(await connect(kubeConfig, order.timeoutMs), namespace, order.name, signal)
-    await OPERATIONS[order.operation].run(cluster, steps, order.rest)
+    await OPERATIONS[order.operation].run(cluster, steps, order.rest, order)
   })
 }
 

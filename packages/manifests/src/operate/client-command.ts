@@ -33,7 +33,7 @@ export const clientCommand = (
   if (isOnPath) return ['switchmaster']
   throw new ManifestsError(
     'NOT_DONE',
-    'doctor needs @switchmaster/client, which is not installed beside this command, in the current project or on PATH. ' +
+    'This command needs @switchmaster/client, which is not installed beside it, in the current project or on PATH. ' +
       'Run `npm run pack` in a clone of Switchmaster, and install the tarball of the client as you installed this command.',
   )
 }

@@ -23,10 +23,15 @@ const BACKUP = {
   expected: 'the name of a backup, such as redis-20261218T031700Z_x7k2p.rdb',
 }
 
+interface OperationFlags {
+  readonly dryRun: boolean
+  readonly acceptDataLoss: boolean
+}
+
 interface Operation {
   readonly argument?: OperationArgument
   readonly description: string
-  readonly run: (cluster: LiveCluster, steps: Steps, rest: readonly string[]) => Promise<void>
+  readonly run: (cluster: LiveCluster, steps: Steps, rest: readonly string[], flags: OperationFlags) => Promise<void>
 }
 
 /** The name of an operation. */
@@ -46,9 +51,10 @@ export type OperationName =
   | 'wake'
   | 'forward'
   | 'doctor'
+  | 'recover'
 
 /** Each connection goes through the API server, which can take longer than the default timeout when a node is busy. */
-const DOCTOR = ['doctor', '--timeout', '30s']
+const ofClient = (...args: readonly string[]): string[] => [...clientCommand(), ...args, '--timeout', '30s']
 
 /** The commands for a running cluster, by name. */
 export const OPERATIONS: Readonly<Record<OperationName, Operation>> = {
@@ -100,7 +106,12 @@ export const OPERATIONS: Readonly<Record<OperationName, Operation>> = {
   },
   doctor: {
     description: 'diagnose the cluster with `switchmaster doctor` of the installed client',
-    run: async (cluster, steps) => forward(cluster, steps, [...clientCommand(), ...DOCTOR]),
+    run: async (cluster, steps) => forward(cluster, steps, ofClient('doctor')),
+  },
+  recover: {
+    description: 'show what the remaining pods have when nodes are lost; with --accept-data-loss, promote the best one',
+    run: async (cluster, steps, _, { acceptDataLoss, dryRun }) =>
+      forward(cluster, steps, ofClient('recover', ...(acceptDataLoss && !dryRun ? ['--accept-data-loss'] : []))),
   },
 }
 

@@ -1,5 +1,5 @@
 import { isIP } from 'node:net'
-import { type Address, formatAddress } from '../../base/address.js'
+import { type Address, formatAddress, sameAddress } from '../../base/address.js'
 import type { ResolvedSentinel, Secrets, Seed } from '../../options/resolved.js'
 import { translator } from '../../sentinels/nat.js'
 import { resolveSeed, systemResolver } from '../../sentinels/seeds.js'
@@ -35,6 +35,13 @@ export const entries = (
   }
 }
 
+const verifying = (servername: string | undefined, entry: Entry): Entry =>
+  entry.tls && servername && isIP(servername) === 0 ? { ...entry, tls: { servername, ...entry.tls } } : entry
+
+/** How to reach an observed sentinel again. Its certificate may have only the name of the seed that led to it. */
+export const entryOf = ({ sentinels }: Observation, sentinel: Address, entry: Entry): Entry =>
+  verifying(sentinels.find((one) => sameAddress(one, sentinel))?.servername, entry)
+
 /**
  * Asks every sentinel and every data node that one of them names, each as soon as it is known, so that a frozen one
  * holds up nobody. Takes little longer than `limitMs`. Never rejects for what a server does.
@@ -62,11 +69,9 @@ export const gather = async ({
     const key = formatAddress(address)
     if (sentinels.has(key) || sentinels.size >= MOST_SERVERS) return
     sentinels.set(key, undefined)
-    const { tls } = entry.sentinel
     const servername = seed?.servername ?? seed?.host
-    const verified = tls && servername && isIP(servername) === 0 ? { servername, ...tls } : tls
-    const sentinel = await askSentinel(address, name, { ...entry.sentinel, tls: verified }, tries)
-    sentinels.set(key, { ...sentinel, seed: seed && formatAddress(seed) })
+    const sentinel = await askSentinel(address, name, verifying(servername, entry.sentinel), tries)
+    sentinels.set(key, { ...sentinel, seed: seed && formatAddress(seed), servername })
     const watched = sentinel.seen.type === 'answered' ? sentinel.seen.watches : undefined
     if (watched === undefined) return
     await Promise.all([

@@ -28,6 +28,8 @@ export interface MissingRules extends Address {
 export interface SentinelSeen extends Address {
   /** The `host:port` among the settings that led to this address, where one did. */
   readonly seed?: string | undefined
+  /** The name by which that seed is verified. */
+  readonly servername?: string | undefined
   readonly seen: Unreached | SentinelWord
 }
 

@@ -70,8 +70,16 @@ const turnedAwayFor = (reason: string): Layer | undefined => {
   return reason.includes('max number of clients') ? 'room' : undefined
 }
 
-/** Sends commands to one server on a new connection. It never rejects: a failure resolves with its layer and reason. */
-export const visit = async (address: Address, entry: Entry, commands: Commands): Promise<Answered | Unreached> => {
+/**
+ * Sends commands to one server on a new connection. It never rejects: a failure resolves with its layer and reason. With
+ * `hold`, the connection stays open until that is aborted.
+ */
+export const visit = async (
+  address: Address,
+  entry: Entry,
+  commands: Commands,
+  hold?: AbortSignal,
+): Promise<Answered | Unreached> => {
   const { tls, translate, limitMs: ms, signal: ended } = entry
   const late = new Error(`no reply within ${Math.round(ms)} ms`)
   let layer = 'route' as Layer
@@ -89,7 +97,8 @@ export const visit = async (address: Address, entry: Entry, commands: Commands):
       const askedAt = clock.now()
       const { replies, authError } = await connection.send(commands, signal)
       const roundTripMs = clock.now() - askedAt
-      connection.socket.destroy()
+      if (hold && !hold.aborted) hold.addEventListener('abort', () => connection.socket.destroy(), { once: true })
+      else connection.socket.destroy()
       const refusal = authError ?? replies.find(isAboutPassword)
       if (refusal) return { type: 'unreached', layer: 'password', reason: reasonOf(refusal) }
       return { type: 'answered', replies, roundTripMs }

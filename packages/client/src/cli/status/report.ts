@@ -23,6 +23,7 @@ import {
   replicasOf,
   standingOf,
 } from '../cluster/standing.js'
+import { type Copy, type CopyState, missingNodes } from '../cluster/waiting.js'
 import type { NodeReport } from './node-report.js'
 import { pendingIn } from './pending.js'
 
@@ -51,6 +52,9 @@ export interface Report {
   readonly missing: readonly string[]
   /** What a rolling restart has to wait for besides. */
   readonly pending: readonly string[]
+  /** Without a master: the nodes that the server scripts may not start yet, and the missing nodes that they wait for. */
+  readonly waiting: ReadonlyArray<Address & { readonly data: CopyState }>
+  readonly waitsFor: readonly Address[]
 }
 
 const offsetOf = (role: string, info: Fields): number | null =>
@@ -174,7 +178,12 @@ const missingFrom = (observation: Observation, master: NodeReport): string[] => 
 const byAddress = (a: Address, b: Address): number => formatAddress(a).localeCompare(formatAddress(b), 'en')
 
 /** `master` is the one that {@link standingOf} names, and `write` is its reply to a test write. */
-export const report = (observation: Observation, master: Address, write?: Probe['write']): Report => {
+export const report = (
+  observation: Observation,
+  master: Address,
+  write?: Probe['write'],
+  waiting: readonly Copy[] = [],
+): Report => {
   const standing = standingOf(observation)
   const { epoch, reachable, known } = standing
   const nodes = [...observation.nodes].sort(byAddress)
@@ -193,5 +202,7 @@ export const report = (observation: Observation, master: Address, write?: Probe[
     quorum,
     missing: missingFrom(observation, its),
     pending: pendingIn(observation, its, replicas),
+    waiting: waiting.map(({ host, port, state }) => ({ host, port, data: state })),
+    waitsFor: waiting.length > 0 ? missingNodes(observation, waiting) : [],
   }
 }

@@ -8,6 +8,7 @@ import { keyspaceOf, probe } from '../cluster/probe.js'
 import { progressAsText } from '../cluster/progress.js'
 import { standingOf } from '../cluster/standing.js'
 import type { Layer } from '../cluster/visit.js'
+import { askWaiting, COPY_WORDS } from '../cluster/waiting.js'
 import type { Flags } from '../flags.js'
 import { printable } from '../printable.js'
 import { bytes, duration } from '../quantities.js'
@@ -80,13 +81,18 @@ const sentinelRow = (sentinel: SentinelReport): string[] => {
 }
 
 export const reportAsText = (report: Report): string => {
-  const { name, epoch, master, replicas, sentinels, quorum, missing } = report
+  const { name, epoch, master, replicas, sentinels, quorum, missing, waiting, waitsFor } = report
   const nodes = [nodeRow('master', master), ...replicas.map((replica) => nodeRow('replica', replica))]
   const facts = [
     ['name', name],
     ['epoch', String(epoch)],
     ['quorum', `${quorum.status}, ${quorum.reachable} of ${quorum.known} sentinels reachable`],
     ...missing.map((what) => ['missing', what]),
+    ...waiting.map((node) => ['waiting', `${formatAddress(node)} (${COPY_WORDS[node.data]})`]),
+    ...waitsFor.map((node) => [
+      'waits for',
+      `${formatAddress(node)}: start it, or see switchmaster recover if it is lost`,
+    ]),
   ]
   return [
     table([['', 'ADDRESS', 'STATE', 'LAG', 'PRIORITY', 'VERSION', 'RUN ID', ''], ...nodes]),
@@ -106,13 +112,15 @@ const reportAsJson = (report: Report): string => `${JSON.stringify(report, null,
 /** One frozen server is not worth waiting for as long as the whole command may take. */
 export const limitFor = ({ timeoutMs }: Pick<Flags, 'timeoutMs'>): number => timeoutMs / 3
 
+export const entriesFor = (resolved: ResolvedSentinel, flags: Flags): ReturnType<typeof entries> =>
+  entries(resolved.readSecrets(), { translate: translator(resolved.ioredis.natMap), limitMs: limitFor(flags) })
+
 const tryWrite = async (
   master: Address,
   resolved: ResolvedSentinel,
   flags: Flags,
 ): Promise<Probe['write'] | undefined> => {
-  const translate = translator(resolved.ioredis.natMap)
-  const { node } = entries(resolved.readSecrets(), { translate, limitMs: limitFor(flags) })
+  const { node } = entriesFor(resolved, flags)
   // A user that is made for monitoring would fill the ACL LOG.
   if (!flags.check && (node.username ?? 'default') !== 'default') return undefined
   return (await probe(master, node, keyspaceOf(resolved)))?.write
@@ -131,7 +139,8 @@ export const status = async (flags: Flags, surroundings: Surroundings): Promise<
   const isUp = report(observation, master).master.state === 'up'
   const write = isUp ? await tryWrite(master, resolved, flags) : undefined
   if (flags.check && write?.type.endsWith('denied')) surroundings.stderr(UNTESTED)
-  const found = report(observation, master, write)
+  const waiting = isUp ? [] : await askWaiting(observation, entriesFor(resolved, flags).sentinel)
+  const found = report(observation, master, write, waiting)
   const asText = flags.ready ? readinessAsText : reportAsText
   surroundings.stdout(flags.json ? reportAsJson(found) : asText(found))
   return (flags.check && found.missing.length > 0) || (flags.ready && found.pending.length > 0) ? 1 : 0

@@ -11,6 +11,24 @@ groups:
         for: 30s
         labels: { severity: critical }
         annotations: { summary: No redis pod is the master. }
+      # A lost machine takes its exporter with it, so only earlier samples can name it. The exporter of a node that waits is still
+      # there. A pod is known by its name, because it gets a new address when it is recreated.
+      - alert: RedisWaitingForNode
+        expr: |
+          count by (namespace, cluster, server) (
+            label_replace(
+              label_replace(max_over_time(redis_connected_slaves[1d]), "server", "$1", "instance", "(.+)"), "server", "$1", "pod", "(.+)"
+            )
+          )
+          unless count by (namespace, cluster, server) (
+            label_replace(label_replace(redis_up, "server", "$1", "instance", "(.+)"), "server", "$1", "pod", "(.+)")
+          )
+          and on (namespace, cluster) redis_up
+          unless on (namespace, cluster) redis_instance_info{role="master"}
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: The cluster has no master, and waits for {{ $labels.server }}. Start it, or run recover if it is lost.
       - alert: RedisTwoMasters
         expr: count by (namespace, cluster) (redis_instance_info{role="master"}) > 1
         for: 30s

@@ -197,8 +197,10 @@ const NO_FAULTS: ReadonlyArray<readonly [when: string, figures: Figures]> = [
   ],
 ]
 
-/** Has Prometheus' own engine say which alerts fire at these seconds, on a healthy cluster with these differences. */
-const expectFiring = async (context: TestContext, figures: Figures, firing: Record<number, readonly string[]>) => {
+type BySecond = Record<number, readonly string[]>
+
+/** Has Prometheus' own engine evaluate an expression at these seconds, on a healthy cluster with these differences. */
+const expectSamples = async (context: TestContext, figures: Figures, expr: string, expected: BySecond) => {
   if (!PROMTOOL) return context.skip('promtool is not installed')
   const one = {
     interval: `${STEP_S}s`,
@@ -207,11 +209,11 @@ const expectFiring = async (context: TestContext, figures: Figures, firing: Reco
         ? []
         : [{ series, values: typeof value === 'number' ? `${value}+0x100` : value.replace('rising', '0+1x100') }],
     ),
-    promql_expr_test: Object.entries(firing).map(([second, alerts]) => ({
-      expr: 'count by (alertname, severity) (ALERTS{alertstate="firing"})',
+    promql_expr_test: Object.entries(expected).map(([second, samples]) => ({
+      expr,
       eval_time: `${second}s`,
-      exp_samples: alerts.map((alert) => ({
-        labels: alert.replace(/(\w+) (\w+)/, '{alertname="$1",severity="$2"}'),
+      exp_samples: samples.map((sample) => ({
+        labels: sample.replace(/(\w+) (\w+)/, '{alertname="$1",severity="$2"}'),
         value: 1,
       })),
     })),
@@ -230,14 +232,55 @@ const expectFiring = async (context: TestContext, figures: Figures, firing: Reco
   expect(status, stdout + stderr).toBe(0)
 }
 
+const expectFiring = (context: TestContext, figures: Figures, firing: BySecond) =>
+  expectSamples(context, figures, 'count by (alertname, severity) (ALERTS{alertstate="firing"})', firing)
+
 test.for(FAULTS)('%s fires alone when %s, after %i s and no sooner', ([alert, , afterS, figures], context) =>
   expectFiring(context, figures, { [afterS - STEP_S]: [], [afterS]: [alert], 900: [alert] }),
 )
 
 test.for(NO_FAULTS)('no alert fires when %s', ([, figures], context) => expectFiring(context, figures, { 900: [] }))
 
+const GONE = '0 stale'
+const inPod = (pod: string, ip: string, name: string): string => of(ip, name, `,pod="${pod}"`)
+
+test.for<readonly [when: string, figures: Figures, servers: readonly string[]]>([
+  [
+    'a machine is lost, and the other node waits',
+    {
+      ...without('redis-'),
+      [of('redis-0', 'connected_slaves')]: GONE,
+      [of('redis-1', 'connected_slaves')]: GONE,
+      [of('redis-1', 'up')]: 0,
+    },
+    ['redis-0'],
+  ],
+  [
+    'two pods are gone, and the third has a new address',
+    {
+      ...without('redis-'),
+      ...Object.fromEntries([0, 1, 2].map((i) => [inPod(`redis-${i}`, `10.1.0.${i}`, 'connected_slaves'), GONE])),
+      [inPod('redis-2', '10.1.0.9', 'up')]: 0,
+    },
+    ['redis-0', 'redis-1'],
+  ],
+  ['a node is gone, but there is a master', { [of('redis-2', 'connected_slaves')]: GONE }, []],
+])('RedisWaitingForNode names the missing nodes when %s', ([, figures, servers], context) => {
+  const named = servers.map((server) => `{server="${server}"}`)
+  return expectSamples(
+    context,
+    figures,
+    'count by (server) (ALERTS{alertname="RedisWaitingForNode",alertstate="firing"})',
+    {
+      50: [],
+      60: named,
+      900: named,
+    },
+  )
+})
+
 test('every alert is seen to fire', () => {
   const rules = readFileSync(RULES, 'utf8').matchAll(/- alert: (\w+).*?severity: (\w+)/gs)
   const alerts = Array.from(rules, ([, name, severity]) => `${name} ${severity}`)
-  expect(new Set(FAULTS.map(([alert]) => alert))).toEqual(new Set(alerts))
+  expect(new Set([...FAULTS.map(([alert]) => alert), 'RedisWaitingForNode critical'])).toEqual(new Set(alerts))
 })

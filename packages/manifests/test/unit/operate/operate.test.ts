@@ -12,6 +12,7 @@ import { render } from '../../../src/render/render.js'
 import { type FakeKubernetes, fakeKubernetes } from '../fake-kubernetes.js'
 
 const SETS = '/apis/apps/v1/namespaces/shop/statefulsets'
+const FLAGS = { dryRun: false, acceptDataLoss: false }
 const signal = new AbortController().signal
 
 /** The StatefulSets of clusters of these names; `''` is one without. */
@@ -69,7 +70,7 @@ describe('an operation', () => {
   const say = (line: string) => told.push(line)
   const run = async (kubernetes: FakeKubernetes, operation: OperationName, steps = rehearsing(say)) => {
     told.length = 0
-    await OPERATIONS[operation].run(await find(kubernetes), steps, [])
+    await OPERATIONS[operation].run(await find(kubernetes), steps, [], FLAGS)
     return told
   }
 
@@ -103,13 +104,13 @@ describe('an operation', () => {
     await using kubernetes = await clusters(['orders'])
     const cluster = await find(kubernetes)
     const steps = doing(say, 0, signal)
-    expect(await refusal(OPERATIONS.restore.run(cluster, steps, []))).toMatch(
+    expect(await refusal(OPERATIONS.restore.run(cluster, steps, [], FLAGS))).toMatch(
       /^There is no CronJob orders-redis-restore: /,
     )
     for (const object of render({ name: 'orders', namespace: 'shop', overlays: ['backup-s3'] }))
       if (object.kind === 'CronJob')
         kubernetes.objects.set(`/apis/batch/v1/namespaces/shop/cronjobs/${object.metadata.name}`, object as never)
-    expect(await refusal(OPERATIONS.replace.run(cluster, steps, ['redis-1.rdb']))).toMatch(
+    expect(await refusal(OPERATIONS.replace.run(cluster, steps, ['redis-1.rdb'], FLAGS))).toMatch(
       /^Timed out after 0 s .* it is running/,
     )
     const [job] = [...kubernetes.objects]
