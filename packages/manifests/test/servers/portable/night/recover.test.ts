@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
+import { Redis } from '../../../../../client/dist/import.mjs'
 import { switchmaster } from '../../../../../client/test/servers/cli/switchmaster.js'
 import type { ServerProcess } from '../../../../../e2e/src/clusters/local/server-process.js'
 import { type LocalCluster, type LocalNode, startLocal } from '../../../../../e2e/src/index.js'
@@ -43,9 +44,10 @@ const rebuild = async (cluster: LocalCluster, node: LocalNode, master: LocalNode
     const file = join(folder, 'redis.conf')
     const address = `${master.host} ${master.port}`
     const conf = readFileSync(file, 'utf8').replace(/^replicaof .*\n/m, '')
+    const role = node === master ? '' : `replicaof ${address}\n`
     writeFileSync(
       file,
-      server === node ? `${conf}\nreplicaof ${address}\n` : conf.replace(/(monitor mymaster) \S+ \d+/, `$1 ${address}`),
+      server === node ? `${conf}\n${role}` : conf.replace(/(monitor mymaster) \S+ \d+/, `$1 ${address}`),
     )
     await cluster.start(server)
   }
@@ -57,6 +59,13 @@ test.for([
 ] as const)('the runbook brings back a cluster whose last machine %s', SLOW, async ([, hasRestarted]) => {
   await using cluster = await startLocal({ recommended: true, password: 'a', sentinelPassword: 'b' })
   const [master, replica, survivor] = cluster.nodes as Three
+  await using application = new Redis({
+    sentinels: cluster.sentinels.map(({ host, port }) => ({ host, port })),
+    password: 'a',
+    sentinelPassword: 'b',
+    durable: true,
+  }).on('error', () => {})
+  await application.ping()
   const { started } = await loseTwoMachines(cluster, hasRestarted)
   if (hasRestarted) {
     const { stdout } = await run(cluster, 'status')
@@ -71,7 +80,7 @@ test.for([
   expect(await roleOf(cluster, survivor)).toBe('master')
 
   for (const node of [master, replica]) await rebuild(cluster, node, survivor)
-  await expect.poll(() => cluster.command(survivor, 'SET', 'new', 1), SOON).toBe('OK')
+  await expect.poll(() => application.set('new', 1), SOON).toBe('OK')
   for (const sentinel of cluster.sentinels) {
     await cluster.command(sentinel, 'SENTINEL', 'RESET', 'mymaster')
     await expect.poll(() => cluster.command(sentinel, 'SENTINEL', 'CKQUORUM', 'mymaster'), SOON).toMatch(/^OK 3 /)
@@ -103,4 +112,20 @@ test('machines that return after a recovery keep their files aside, and follow t
     const files = readdirSync(aside, { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile())
     expect(files.map(({ parentPath, name }) => readFileSync(join(parentPath, name), 'utf8')).join()).toContain('lost')
   }
+})
+
+test('recover works after the lost machines were rebuilt with the old MASTER', SLOW, async () => {
+  await using cluster = await startLocal({ recommended: true })
+  const [master, replica, survivor] = cluster.nodes as Three
+  const { started } = await loseTwoMachines(cluster, true)
+  const rebuilt = Promise.all([master, replica].map((node) => rebuild(cluster, node, master)))
+  rebuilt.catch(() => {})
+  await expect
+    .poll(async () => (await run(cluster, 'recover')).stdout, SOON)
+    .toMatch(new RegExp(`${at(survivor)} +waiting +complete.*\n.* empty .*\n.* empty `))
+
+  expect(await run(cluster, 'recover', '--accept-data-loss')).toMatchObject({ exitCode: 0 })
+  await Promise.all([started, rebuilt])
+  for (const node of cluster.nodes) await expect.poll(() => cluster.command(node, 'GET', 'kept'), SOON).toBe('1')
+  await expect.poll(() => cluster.command(survivor, 'SET', 'new', 1), SOON).toBe('OK')
 })
