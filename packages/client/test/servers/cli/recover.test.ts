@@ -4,6 +4,7 @@ import { expect, it } from 'vitest'
 import { openLink } from '../../../../e2e/src/clusters/link.js'
 import type { ServerProcess } from '../../../../e2e/src/clusters/local/server-process.js'
 import { type LocalCluster, type LocalNode, startLocal } from '../../../../e2e/src/index.js'
+import { atNight } from '../../../../e2e/test/rounds.js'
 import { asRecord, asRecords } from '../../../src/sentinels/answer.js'
 import { switchmaster } from './switchmaster.js'
 
@@ -111,7 +112,7 @@ it('a lone sentinel names the new master, and keeps its replicas and no made-up 
   expect(confOf(cluster, sentinel)).not.toContain('known-sentinel')
 })
 
-it('keeps the sentinels from replacing a waiting node that is slow to start', async () => {
+it.each(atNight('is slow to start'))('keeps the sentinels from replacing a waiting node that %s', async () => {
   await using cluster = await startLocal({ config: { appendonly: 'yes' }, failoverTimeoutMs: 2000, downAfterMs: 1200 })
   const [master, other, best] = cluster.nodes as Three
   const [sentinel] = cluster.sentinels as Three
