@@ -20,3 +20,10 @@ export const numberIn = (fields: Fields, name: string): number | undefined => {
   const number = Number(fields[name] || Number.NaN)
   return Number.isFinite(number) ? number : undefined
 }
+
+/** The number of keys in all databases. */
+export const keysIn = (info: Fields): number =>
+  Object.entries(info).reduce(
+    (sum, [name, text]) => sum + Number((/^db\d+$/.test(name) && /^keys=(\d+)/.exec(text)?.[1]) || 0),
+    0,
+  )

@@ -1,6 +1,6 @@
 import { type Address, formatAddress, sameAddress } from '../../base/address.js'
 import { hasInherited } from '../../replication/lineage.js'
-import { type Fields, numberIn } from '../../server/info.js'
+import { type Fields, keysIn, numberIn } from '../../server/info.js'
 import { replicationIn } from '../../server/replication.js'
 import { answering, infoOf, isHeldDown, type Observation, recordsOf } from '../cluster/observation.js'
 import { failingOver, followedBy, hasMajority, replicasOf, standingOf } from '../cluster/standing.js'
@@ -28,12 +28,6 @@ const forgetsNodes = (template: string): boolean =>
 export const RESTORE_MASTER: string =
   'Start the servers that are down, with their data. If you cannot, run switchmaster recover, which shows what ' +
   'each node has (docs/runbook.md#two-machines-are-lost).'
-
-const keysIn = (info: Fields): number =>
-  Object.entries(info).reduce(
-    (keys, [name, value]) => keys + (/^db\d+$/.test(name) ? Number(/^keys=(\d+)/.exec(value)?.[1]) : 0),
-    0,
-  )
 
 const isEmpty = (info: Fields): boolean => info.role !== undefined && info.loading !== '1' && keysIn(info) === 0
 

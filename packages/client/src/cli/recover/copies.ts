@@ -1,5 +1,5 @@
 import { formatAddress, sameAddress } from '../../base/address.js'
-import { type Fields, numberIn } from '../../server/info.js'
+import { type Fields, keysIn, numberIn } from '../../server/info.js'
 import { replicationIn } from '../../server/replication.js'
 import { answering, type Observation } from '../cluster/observation.js'
 import { COPY_STATES, type Copy } from '../cluster/waiting.js'
@@ -11,12 +11,6 @@ export interface Candidate extends Copy {
   readonly keys?: number
   readonly formerHistory?: string
 }
-
-const keysIn = (info: Fields): number =>
-  Object.entries(info).reduce(
-    (sum, [name, text]) => sum + Number((/^db\d+$/.test(name) && /keys=(\d+)/.exec(text)?.[1]) || 0),
-    0,
-  )
 
 /** In a pod, the scripts set priority 0 for a while. Elsewhere it is the operator's choice. */
 const isStandby = (info: Fields): boolean =>

@@ -68,7 +68,7 @@ run_server() {
     sh "$SCRIPTS/monitor-redis.sh" "$server_pid" "$REPLICAS"
     sleep 1
   done &
-  watch_disk true &
+  watch_disk &
   await_exit_or_signal
   if [ -n "$server_stopping" ]; then shut_down_server; elif [ "$server_exit_code" != 0 ]; then report_crash; fi
   # A clean stop during the load is no sign of damage, and checking the files would load them twice.
