@@ -63,6 +63,7 @@ test.for(HELMS)(
 const RELEASES = [
   { commit: '41971480', hadHook: false },
   { commit: '0a7be955', hadHook: true },
+  { commit: '49e84382', hadHook: true },
 ]
 
 test.for(RELEASES.flatMap((release) => HELMS.map((helm) => ({ ...release, ...helm }))))(

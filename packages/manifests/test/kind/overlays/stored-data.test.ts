@@ -18,6 +18,7 @@ const RELEASES = [
   { commit: '8d0a972', components: ['kind', 'backup'], secret: { password: 'stored' } },
   { commit: '96841483', components: ['kind', 'backup'], secret: { password: 'stored' } },
   { commit: '0a7be955', components: ['kind', 'backup'], secret: { password: 'stored' } },
+  { commit: '49e84382', components: ['kind', 'backup'], secret: { password: 'stored' } },
 ]
 
 const at =

@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { expect } from 'vitest'
+import { switchmaster } from '../../../../client/test/servers/cli/switchmaster.js'
 import type { ClusterNode } from '../../../../e2e/src/clusters/cluster.js'
 import { type Deployment, TIMERS } from './deployment.js'
 import * as files from './files.js'
@@ -164,4 +165,24 @@ const scaleDowns = (['the sentinels have forgotten them', 'at once'] as const).m
   }),
 )
 
-export const ARRIVAL_ROWS: readonly Row[] = [...arrivals, ...withoutMaster, ...scaleDowns]
+const recovery: Row = {
+  name: 'the power fails, the master stays down, one replica is empty, and the operator runs recover',
+  data: ['old'],
+  plainMayLose: 'Sentinel cannot tell which restarted replica has the data',
+  wait: WAIT_FOR_NODES,
+  async everywhere(cluster, master, empty, complete) {
+    await steps.losePower(cluster)
+    cluster.lost.add(master)
+    files.eraseDisk(cluster, empty)
+    const started = cluster.startAll()
+    if (cluster.variant === 'plain') return started
+    const env = { REDIS_SENTINELS: cluster.sentinels.map(({ host, port }) => `${host}:${port}`).join() }
+    const recover = (...flags: string[]) => switchmaster(env, 'recover', '--timeout', '9s', ...flags)
+    const offer = new RegExp(`:${empty.port} +waiting.*promote\\s+\\S+:${complete.port}`, 's')
+    await cluster.until('recover to offer the complete replica', async () => offer.test((await recover()).stdout))
+    expect(await recover('--accept-data-loss')).toMatchObject({ exitCode: 0 })
+    await started
+  },
+}
+
+export const ARRIVAL_ROWS: readonly Row[] = [...arrivals, ...withoutMaster, ...scaleDowns, recovery]

@@ -7,7 +7,7 @@ import { startWriters } from '../../../../e2e/src/index.js'
 import { checkoutOf, STORED_KEYS, snapshot, writeEveryType } from '../../kind/overlays/stored-data.js'
 import { BASE, ScriptedCluster } from '../scripted-cluster.js'
 
-test.each(['0a7be955', '41971480', '8d0a972', '7589c5c'])(
+test.each(['49e84382', '0a7be955', '41971480', '8d0a972', '7589c5c'])(
   'the scripts of %s run beside the current ones in a rolling upgrade, and no data is lost',
   { timeout: 400_000 },
   async (commit) => {
@@ -39,8 +39,8 @@ test.each(['0a7be955', '41971480', '8d0a972', '7589c5c'])(
     await using redis = new Redis({ sentinels: cluster.sentinels.map(({ host, port }) => ({ host, port })) })
     redis.on('error', () => {})
     const writers = startWriters({ count: 2, write: async (id) => void (await redis.rpush('ids', id)) })
-    // The latest two releases are also rolled back to.
-    for (const release of ['0a7be955', '41971480'].includes(commit) ? [{}, before] : [{}])
+    // The latest three releases are also rolled back to.
+    for (const release of ['49e84382', '0a7be955', '41971480'].includes(commit) ? [{}, before] : [{}])
       for (const pod of cluster.pods.toReversed()) {
         await writers.acknowledge(100)
         await pod.terminate()
