@@ -263,9 +263,10 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
   })
 
   test('a sentinel without state knows all configured pods', () => {
-    expect(linesOf(SENTINEL, 'known_replicas 10.0.0.10:6379 /nonexistent', environment('sentinel-0'))).toEqual(
-      [...['10.0.0.11', '10.0.0.12'].map((host) => `sentinel known-replica mymaster ${host} 6379`), ''],
-    )
+    expect(linesOf(SENTINEL, 'known_replicas 10.0.0.10:6379 /nonexistent', environment('sentinel-0'))).toEqual([
+      ...['10.0.0.11', '10.0.0.12'].map((host) => `sentinel known-replica mymaster ${host} 6379`),
+      '',
+    ])
   })
 
   test.each([
@@ -274,7 +275,10 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
   ])('a sentinel forgets replicas whose names it could not start with: %s', (_, joined, kept) => {
     put('config/join', joined)
     const line = (host: string): string => `sentinel known-replica mymaster ${host} 6379`
-    const state = put('data/sentinel.conf', `sentinel monitor mymaster 10.0.0.10 6379 2\n${line('old-1.old')}\n${line('old-2.old')}\n`)
+    const state = put(
+      'data/sentinel.conf',
+      `sentinel monitor mymaster 10.0.0.10 6379 2\n${line('old-1.old')}\n${line('old-2.old')}\n`,
+    )
     const answers = 'run_cli() { [ "$2" != old-1.old ] || echo PONG; }'
     const lines = linesOf(SENTINEL, `${answers}\nknown_replicas 10.0.0.10:6379 ${state}`, environment('sentinel-0'))
     expect(lines.filter(Boolean)).toEqual(kept.map(line))
