@@ -29,7 +29,13 @@ COPIES='
     if (history[one] != history[other] && began[history[one]] == began[history[other]]) return copy_saved[one] > copy_saved[other]
     if (history[one] != history[other]) return began[history[one]] > began[history[other]]
     if ((copy_role[one] == "master") != (copy_role[other] == "master")) return copy_role[one] == "master"
-    return copy_offset[one] > copy_offset[other]
+    return copy_role[one] == "master" ? copy_saved[one] > copy_saved[other] : copy_offset[one] > copy_offset[other]
+  }
+  # A master was replaced if another node has a later history. A wrong clock alone would not also make its files as recent.
+  function is_replaced(master, name) {
+    for (name in history)
+      if (master in history && history[name] != history[master] && is_ahead(name, master) && copy_saved[name] > copy_saved[master] - 5) return 1
+    return 0
   }
   function is_better(one, other, preferred) {
     if (grade(one) != grade(other)) return grade(one) > grade(other)
@@ -39,6 +45,8 @@ COPIES='
   function best_copy(preferred, name, best) {
     for (name in copy) if (copy[name] == "data" && !(name in history)) by_time = 1
     for (name in copy) if (best == "" || is_better(name, best, preferred)) best = name
+    # Incomplete files are those from before a resync, which can still be far newer than a complete copy.
+    for (name in copy) if (copy[name] == "incomplete" && copy[best] != "running" && is_ahead(name, best) && copy_saved[name] > copy_saved[best] + 60) best = name
     return best
   }
   # A durable write is on two nodes. So the best copy has it if only one node is missing, unless the second has lost it since.

@@ -85,15 +85,19 @@ position_of_files() {
 # --- Before a resync ---
 
 # prepare_resync MASTER-ADDRESS SENTINEL-FACTS: keeps the files aside if they may have writes that this running master lacks. A node
-# without data records the master's position, because it has confirmed no later write.
+# without data records the master's position, because it has confirmed no later write. Fails if the server must not start yet.
 prepare_resync() {
   local info position
+  [ "$data_persistence" != none ] && ! is_damaged || return 0
   info=$(replication_of "$1")
+  [ -n "$info" ] || return 1
   position=$(printf '%s\n' "$info" | replication_position)
-  [ -n "$position" ] && [ "$data_persistence" != none ] && ! is_damaged || return 0
+  # The master may refuse the scripts, and still accept the server.
+  [ -n "$position" ] || return 0
   if has_data; then
-    printf '%s\n' "$2" "$info" | master_may_lack "$(position_of_files)" || return 0
-    log "WARNING: the files of this node may have writes that the master $1 lacks"
+    read_position
+    printf '%s\n' "$2" "$info" | master_may_lack "$(position_of_files)" "$position_history" || return 0
+    log_once "WARNING: the files of this node may have writes that the master $1 lacks"
     set_aside "$data_aof_folder" "$data_aof" "$data_rdb" || return 1
     rm -f "$STATE_DIR/synced"
   fi
@@ -102,13 +106,13 @@ prepare_resync() {
   sync "$STATE_DIR/alive" 2>/dev/null || :
 }
 
-# master_may_lack POSITION-OF-FILES: reads the sentinels' facts and the master's INFO. `recover` sets the epoch to the Unix time. After an
-# ordinary failover, only the old master is ahead of the new one, by writes that no replica has confirmed.
+# master_may_lack POSITION-OF-FILES HISTORY: reads the sentinels' facts and the master's INFO. `recover` sets the epoch to the Unix time.
+# After an ordinary failover, only the old master is ahead of the new one, by writes that no replica has confirmed.
 master_may_lack() {
-  awk -v position="$1" "$READ_INFO"'
+  awk -v position="$1" -v history="$2" "$READ_INFO"'
     $1 == "sentinel" && $3 == "names" && $5 + 0 > epoch { epoch = $5 + 0 }
     END {
-      split(position, word, " "); role = word[2]; saved = word[3] + 0; history = word[4]; offset = word[5] + 0
+      split(position, word, " "); role = word[2]; saved = word[3] + 0; offset = word[5] + 0
       if (info["master_replid"] == history) exit 1
       if (epoch > 1e9 && saved < epoch) exit 0
       if (info["master_replid2"] == history) exit role == "master" || offset < info["second_repl_offset"] + 0

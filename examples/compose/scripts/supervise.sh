@@ -176,13 +176,15 @@ prepare_start() {
   convert_persistence "$CONF" || data_damage=${data_damage:-the conversion failed}
   # The operator prefers these files to whatever a replica has, so all replicas count as stale.
   [ -z "$is_restore" ] || data_saved_until=$(($(date +%s) + 3))
-  choose_role
-  [ -z "$role_master" ] || [ -z "$is_restore" ] ||
-    fail "not started, because the data files were replaced after this node stopped as master, and a resync from $role_master would" \
-      'overwrite them. To restore a backup, stop the replicas and then the master, and put it on the master.' \
-      "With or without that restore, delete $STATE_DIR/master-files to start this node as a replica."
-  [ "$role_verdict" != "follow $role_master" ] || prepare_resync "$role_master" "$sentinel_facts" ||
-    fail "cannot keep the data files in $DATA_DIR/superseded. Check the free space."
+  while :; do
+    choose_role
+    [ -z "$role_master" ] || [ -z "$is_restore" ] ||
+      fail "not started, because the data files were replaced after this node stopped as master, and a resync from $role_master would" \
+        'overwrite them. To restore a backup, stop the replicas and then the master, and put it on the master.' \
+        "With or without that restore, delete $STATE_DIR/master-files to start this node as a replica."
+    if [ "$role_verdict" != "follow $role_master" ] || prepare_resync "$role_master" "$sentinel_facts"; then break; fi
+    sleep 1
+  done
   # The node may have to show its board while it resyncs.
   update_board
   [ "$role_master" = "$role_configured" ] || set_directive replicaof "${role_master:+${role_master%:*} ${role_master##*:}}"
@@ -209,8 +211,8 @@ stop_server() {
   ! restore_conf || rm -f "$STATE_DIR/stopping"
 }
 
-# report_unloadable_files: replicas would wait for such a master in vain. A mistake in the configuration ends the server with the same
-# code, but then the wait protects its data.
+# report_unloadable_files: the others would wait in vain for such a master or best copy. A mistake in the configuration ends the server
+# with the same code, but then the wait protects its data.
 report_unloadable_files() {
   local appendonly=no
   may_request_failover && has_data || return 0
@@ -219,7 +221,7 @@ report_unloadable_files() {
   trap 'stop_offline_server; exit 1' TERM INT
   try_loading "$(conversion_settings "$data_folder")" "appendonly $appendonly" 'auto-aof-rewrite-percentage 0'
   is_damaged || return 0
-  log "ERROR: the data files cannot be loaded, so the replicas need not wait for this node: $data_damage"
+  log "ERROR: the data files cannot be loaded, so the others need not wait for this node: $data_damage"
   board_shown_at=0
   update_board
   show_board_to_sentinels
@@ -270,8 +272,8 @@ else
   report_crash
   if [ -z "$server_stopping" ] && disk_ended_server "$server_exit_code"; then rm -rf "$RUN_DIR" && exec sh "$0" "$CONF"; fi
 fi
-case $role_master/$server_exit_code in
-  /0) write_state master-files "$(list_data_files)" ;;
-  /1) report_unloadable_files ;;
+case $role_master/$server_exit_code/$role_verdict in
+  /0/*) write_state master-files "$(list_data_files)" ;;
+  /1/* | */1/inherit\ *) report_unloadable_files ;;
 esac
 exit "$server_exit_code"

@@ -7,8 +7,8 @@
 #                               replica's link has been down for too long to promote it
 #   redis NAME ADDRESS silent [proxy] | absent | refuses TEXT | serves master|slave KEYS UPTIME up|down|stale|never|- MASTER-ADDRESS|- [fallback]
 #   rank NAME PRIORITY OFFSET   for each replica that replies
-# A new sentinel has not met any other. An absent server certainly does not listen. A silent one may be alive. One that refuses is alive
-# and rejects our credentials.
+# A new sentinel knows no replica. An absent server certainly does not listen. A silent one may be alive. One that refuses is alive and
+# rejects our credentials.
 
 # stale_after: prints for how many seconds a stale replica has received nothing, or nothing if that is unknown. The margin covers the
 # rounding of both times, and a slow reply.
@@ -100,7 +100,7 @@ sentinel_fact_from() {
     }
     END {
       if (unknowing) fact = "unknowing"
-      else if (whole) fact = "names " ip ":" port " " sprintf("%.0f", value["config-epoch"]) (value["num-other-sentinels"] == "0" ? " new" : "")
+      else if (whole) fact = "names " ip ":" port " " sprintf("%.0f", value["config-epoch"]) (value["num-slaves"] == "0" ? " new" : "")
       else fact = refusal != "" ? "refuses " refusal : absent ? "absent" : "silent"
       print "sentinel", name, fact
       # The first server is the master. Port 0 stands for a tool such as redis-cli --rdb, which is never counted as a replica.

@@ -68,7 +68,7 @@ SENTINEL_CHOICE='
 
 # decide: reads facts and prints one verdict, without side effects. It expects self_facts, then the sentinels' facts, and then, once
 # the other nodes were asked, the line "asked peers", their facts and their boards. "replies ADDRESS" is a running master that is none
-# of the nodes.
+# of the nodes. "discovered" says that only the sentinels know which nodes there are.
 #   board REASON     No majority of the sentinels reports a master. Do not listen, and show them what this node has.
 #   peers REASON     Ask the other nodes first.
 #   follow ADDRESS   Start as the replica of this running master, and become eligible for promotion once in sync.
@@ -94,6 +94,7 @@ decide() {
     kind == "rank" { priority_of[name] = $3 + 0; offset_of[name] = $4 + 0 }
     kind == "spare" { spare[name] }
     kind == "asked" { asked = 1 }
+    kind == "discovered" { discovered = 1 }
     kind == "outlived" { gone = $2 }
     kind == "recover" { recovered = $2 }
     kind == "replies" { served[$2] }
@@ -124,8 +125,8 @@ decide() {
     kind == "board" && state != "silent" { add_board(); name_at[$3] = name }
     END {
       for (name in reports) {
-        # A rebuilt sentinel only repeats its first configuration.
-        if (has_old && name in is_new && reports[name] != recovered) { rebuilt++; continue }
+        # A rebuilt sentinel only repeats what it was told, and the missing one may know better.
+        if (has_old && mute != "" && name in is_new && reports[name] != recovered) { rebuilt++; continue }
         if (!answers++ || epoch_of[name] > newest) { newest = epoch_of[name]; split("", votes) }
         if (epoch_of[name] == newest) votes[reports[name]]++
       }
@@ -157,10 +158,12 @@ decide() {
       }
       if (!(me in member) && !(me in spare)) present++
       master = named in name_at ? name_at[named] : named
+      # The sentinels that saw a failover may have been lost with their machines.
+      if (master in copy && copy[master] == "data" && is_replaced(master)) { copy[master] = "incomplete"; replaced = master == me }
       best = best_copy(master)
       has_waited = waited >= await_for || gone == named
       # In a cache, a node that has stopped has no data to wait for.
-      if (is_cache) may_start = !missing || (waited >= 3 && !slow && (present > missing || silent == ""))
+      if (is_cache) may_start = !missing || (waited >= 3 && !slow && (present >= missing || silent == ""))
       else may_start = has_durable_writes(best, missing) || (wait_is_final && has_waited && (grade(best) || present > missing))
 
       if (named != address) {
@@ -177,19 +180,21 @@ decide() {
       # A replica is master a second before the sentinels say so.
       if (promoted != "" && waited < yield_for) verdict("wait the sentinels still report this pod as master, but" promoted " has already been promoted")
 
-      lack = damaged ? "the data files of this pod cannot be loaded" : blank ? "this pod is empty" : "the files of this pod are incomplete"
+      lack = damaged ? "the data files of this pod cannot be loaded" : blank ? "this pod is empty" : replaced ? "this pod was replaced as master" : "the files of this pod are incomplete"
       if (blank && copy[best] == "running") verdict("yield " lack ", and there is data in " best)
       # Any delay would let the sentinels promote that replica.
-      if (!blank && !slow && choice_is_worse(has_all_writes && !incomplete))
+      if (!blank && !replaced && !slow && choice_is_worse(has_all_writes && !incomplete))
         verdict("serve elected by the sentinels, and " (outlived == "" ? "no reachable pod has newer data" : "they would promote " choice ", which has less data"))
       # The previous process at this address has not ended yet.
       if (linked != "" && waited < yield_for) verdict("wait replicas are still connected to the previous process of this pod:" linked)
       # Replicas that kept running may have a newer history than this disk, so one of them should be promoted.
       can_yield = outlived != "" && choice != "" && !choice_is_worse(has_all_writes && !blank && !incomplete)
       if (can_yield && (incomplete || waited < yield_for)) verdict("yield newer data may exist on" outlived)
-      if (blank || incomplete) {
-        # Sentinels that have never seen the cluster know none of its replicas.
-        if (!has_old && !is_cache && mute != "") verdict("wait " lack ", and the cluster may not be new: no reply from the sentinels" mute)
+      # A machine that has lost its disk has lost what its sentinel knew: the other nodes, and any failover.
+      for (name in copy) if (copy[name] == "blank" && !(name in history) && (name == me || missing)) has_new_disk = 1
+      if (discovered && has_new_disk && mute != "" && !is_cache)
+        verdict("wait a node is empty, and the cluster may not be new: no reply from the sentinels" mute)
+      if (blank || incomplete || replaced) {
         if (!may_start) verdict("wait " lack ", and " awaiting(absentees))
         if (best != me) verdict("yield " lack ", and there is data in " best)
         if (damaged) verdict("wait " lack ", and no reachable pod has data")
@@ -328,7 +333,8 @@ choose_failover_sentinel() {
     }
     { sentinel = $1; fitness = $2; activity = $3; linked = $4 }
     activity == "leads" { led = 1 }
-    fitness == "fit" { fit = 1; if (name == "" && is_sure()) name = sentinel }
+    # A rebuilt sentinel knows no replica that it could promote.
+    fitness == "fit" { fit = 1; if ((name == "" || (!knows_replica && NF > 4)) && is_sure()) { name = sentinel; knows_replica = NF > 4 } }
     END {
       if (only_with_replicas && (!has_replicas || choice == "")) print "no-replicas"
       # The offset of a replica that is still connected is not final.

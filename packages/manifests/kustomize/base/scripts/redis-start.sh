@@ -43,7 +43,6 @@ run_as() {
     priority=101
   else
     priority=0
-    prepare_resync "$1" "$sentinel_facts" || exit_with_error "cannot keep the data files in $DATA_DIR/superseded. Check the free space."
     # Its master is back, so the record of a failed master no longer applies.
     rm -f "$STATE_DIR/outlived"
   fi
@@ -86,6 +85,7 @@ choose_settings
 check_own_settings
 reset_startup_timers
 
+# shellcheck disable=SC2154 # core-startup.sh declares sentinel_facts
 while :; do
   mark_waiting
   count_pods
@@ -117,7 +117,7 @@ while :; do
       stop_board
       if reason=$(why_address_is_outdated "${bootstrap_verdict#* }"); then
         report_waiting "$reason"
-      else
+      elif [ "${bootstrap_verdict%% *}" = inherit ] || prepare_resync "${bootstrap_verdict#* }" "$sentinel_facts"; then
         log "starting as a replica of ${bootstrap_verdict#* }"
         run_as "${bootstrap_verdict#* }"
       fi

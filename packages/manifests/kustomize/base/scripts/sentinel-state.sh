@@ -26,7 +26,7 @@ choose_first_master() {
       answers += name == "joined" ? sentinels : 1
       if (known == "" || $5 + 0 > epoch) { known = address; epoch = $5 + 0 }
     }
-    kind == "redis" || kind == "board" { address_of[name] = address; name_at[address] = name }
+    kind == "redis" || kind == "board" { address_of[name] = address }
     kind == "redis" && state == "serves" {
       role = $5; keys = $6; its_master = $9
       add_copy(name, keys > 0 ? "running" : "blank")
@@ -43,11 +43,10 @@ choose_first_master() {
       # An empty master decides for itself whom it waits for, and a running pod has already decided.
       is_safe = grade(best) ? copy[best] == "running" || has_durable_writes(best, missing) : missing <= 1
       if (known != "") {
-        # A single sentinel may have missed a failover, and its master would start with outdated data.
-        is_outdated = known in name_at && name_at[known] in copy && copy[name_at[known]] == "data" && is_ahead(best, name_at[known])
-        if (answers > sentinels / 2 || known in votes || (is_safe && !is_outdated) || (wait_is_final && waited >= await_for))
+        # A single sentinel may have missed a failover, which its master can notice only if the other copies are there.
+        if (answers > sentinels / 2 || known in votes || is_safe || (wait_is_final && waited >= await_for))
           verdict(sprintf("watch %s reported by another sentinel at epoch %.0f", known, epoch))
-        verdict("wait only a minority of the sentinels reports " known " as master, and " (is_safe ? best " has newer data. Run recover" : awaiting(absentees)))
+        verdict("wait only a minority of the sentinels reports " known " as master, and " awaiting(absentees))
       }
       if (join_failure != "") verdict("wait the cluster to join has not reported a master (" join_failure "): check the setting join")
       for (claim in votes) if (votes[claim] > pods / 2) verdict("watch " claim " reported by " votes[claim] " of " pods " redis pods")

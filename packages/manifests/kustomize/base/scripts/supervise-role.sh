@@ -86,7 +86,7 @@ ask_peers() {
     [ "$1" = "$SELF" ] || { role_verdict="follow $1" && return; }
     facts=$(echo "$facts" | sed 's/ refuses .*/ absent/')
   fi
-  role_verdict=$(verdict_of "$(printf '%s\n' "$sentinel_facts" 'asked peers' "$facts")" |
+  role_verdict=$(verdict_of "$(printf '%s\n' discovered "$sentinel_facts" 'asked peers' "$facts")" |
     sed 's/ pod\(s\{0,1\}[ ,:]\)/ node\1/g; s/ pod$/ node/')
   case $role_verdict in serve\ *) may_request_failover || role_verdict='wait the failover that this node requested has not finished' ;; esac
 }

@@ -7,6 +7,8 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { expect } from 'vitest'
 import { switchmaster } from '../../../../client/test/servers/cli/switchmaster.js'
 import type { ClusterNode } from '../../../../e2e/src/clusters/cluster.js'
+import type { ServerProcess } from '../../../../e2e/src/clusters/local/server-process.js'
+import type { ScriptedPod } from '../scripted-pod.js'
 import { type Deployment, TIMERS } from './deployment.js'
 import * as files from './files.js'
 import { Hosts } from './hosts.js'
@@ -35,13 +37,21 @@ const useFastClock = (cluster: Deployment): (() => void) => {
   return install
 }
 
-/** Starts each node an hour after the one before, by the scripts' clock. The sentinels get time for a failover in between. */
-const arrive = async (cluster: Deployment, order: readonly ClusterNode[]): Promise<void> => {
+/**
+ * Starts each node an hour after the one before, by the scripts' clock, together with the sentinel that `beside` has for it.
+ * The sentinels get time for a failover in between.
+ */
+const arrive = async (
+  cluster: Deployment,
+  order: readonly ClusterNode[],
+  beside = new Map<ClusterNode, ClusterNode>(),
+): Promise<void> => {
   const passAnHour = useFastClock(cluster)
   const starts: Promise<unknown>[] = []
   for (const node of order) {
     const before = (await node.log()).length
-    starts.push(cluster.start(node).catch((error) => error))
+    for (const server of [beside.get(node) ?? [], node].flat())
+      starts.push(cluster.start(server).catch((error) => error))
     if (node === order.at(-1)) break
     const hasDecided = async () => /WAITING|REQUESTING|Ready to accept/.test((await node.log()).slice(before))
     await cluster.until(`${node.name} to decide`, hasDecided)
@@ -96,6 +106,39 @@ const arrivals = SITUATIONS.flatMap((copies) => {
     }),
   )
 })
+
+const MACHINES = ['replaced master', 'rebuilt master', 'current replica']
+
+const machines = ORDERS.map(
+  (order): Row => ({
+    name: `machines arrive hours apart with their sentinels: ${order.map((index) => MACHINES[index]).join(', ')}`,
+    data: ['old', 'new'],
+    plainMayLose: DISCARDS,
+    wait: WAIT_FOR_NODES,
+    async everywhere(cluster, replaced, ...replicas) {
+      const [outdated, rebuilt] = cluster.sentinels as [ClusterNode, ClusterNode]
+      await steps.ageFiles()
+      await cluster.powerOff(replaced, outdated)
+      await cluster.until('a new master', async () => (await cluster.master()) !== replaced)
+      const master = await cluster.master()
+      const replica = replicas.find((node) => node !== master) as ClusterNode
+      await cluster.until('the new master to accept a write', () => cluster.writeTo(master, 'new').then(() => true))
+      await cluster.until('the replica to have it', async () => (await cluster.ask(replica, 'EXISTS', 'new:0')) === 1)
+      await steps.ageFiles()
+      await cluster.powerOff(master, replica, ...cluster.sentinels.slice(1))
+      files.eraseDisk(cluster, master)
+      if (cluster instanceof Pods) (rebuilt as ScriptedPod).loseVolume()
+      else (rebuilt as ServerProcess).renew()
+      const nodes = [replaced, master, replica]
+      const beside = new Map(nodes.map((node, index) => [node, cluster.sentinels[index] as ClusterNode]))
+      await arrive(
+        cluster,
+        order.map((index) => nodes[index] as ClusterNode),
+        beside,
+      )
+    },
+  }),
+)
 
 const withoutMaster = ([1, 2] as const).map(
   (index): Row => ({
@@ -185,4 +228,4 @@ const recovery: Row = {
   },
 }
 
-export const ARRIVAL_ROWS: readonly Row[] = [...arrivals, ...withoutMaster, ...scaleDowns, recovery]
+export const ARRIVAL_ROWS: readonly Row[] = [...arrivals, ...machines, ...withoutMaster, ...scaleDowns, recovery]

@@ -348,6 +348,8 @@ const FINAL = 'limits 3 15 60 final'
 const INHERITS = `inherit ${OTHER}`
 const SECOND_IS_BEST = 'wait redis-2 has the best copy of the data, and starts first'
 const AWAITS_SECOND = `wait ${awaiting('redis-1')}`
+const MUTE = 'sentinel sentinel-2 absent'
+const MAY_NOT_BE_NEW = 'wait a node is empty, and the cluster may not be new: no reply from the sentinels sentinel-2'
 const LATE = 99_999
 /** The master, redis-1, stays away. This pod and redis-2 show these boards. */
 const withoutMaster = (own: string | undefined, state: State, theirs?: string) => [
@@ -468,13 +470,38 @@ const WITHOUT_MASTER: readonly Case[] = [
   ['waits no longer than that', [self('blank', 9, 3), 'persistence none', ...THEIRS, board(2, 'blank')], INHERITS],
   [
     'does not let a rebuilt sentinel confirm an outdated one',
-    [self('data', 9, LATE), ...named(ME, [0]), `sentinel sentinel-1 names ${ME} 0 new`],
+    [self('data', 9, LATE), ...named(ME, [0]), `sentinel sentinel-1 names ${ME} 0 new`, MUTE],
     'board only 1 of 3 sentinels report a master, apart from rebuilt ones. Start what is missing, or run recover',
   ],
   [
     'does not take a cluster for new while a sentinel is missing',
-    [self('blank', 9, LATE), ...named(ME, [0, 0]).map((fact) => `${fact} new`), 'sentinel sentinel-2 absent', ASKED],
-    'wait this pod is empty, and the cluster may not be new: no reply from the sentinels sentinel-2',
+    [self('blank', 9, LATE), 'discovered', ...named(ME, [0, 0]), MUTE, ASKED, board(1, 'blank'), board(2, 'blank')],
+    MAY_NOT_BE_NEW,
+  ],
+  [
+    'does not trust its sentinels while one machine is rebuilt and another missing',
+    [self('data', 9, LATE), 'discovered', ...named(ME, [3, 3]), MUTE, ASKED, board(1, 'blank'), absent(2)],
+    MAY_NOT_BE_NEW,
+  ],
+  [
+    'gives way as master to a later history, which the sentinels have forgotten',
+    [self('data', 9, 0, '100 master 900 one 500'), ...MINE, ASKED, absent(1), board(2, 'data', '800 slave 950 two 9')],
+    'yield this pod was replaced as master, and there is data in redis-2',
+  ],
+  [
+    'takes over from such a master',
+    [self('data', 9, 0, '800 slave 950 two 9'), ...THEIRS, board(1, 'data', '100 master 900 one 500'), absent(2)],
+    INHERITS,
+  ],
+  [
+    'does not give way to an outdated replica whose clock is ahead',
+    [self('data', 9, 0, '100 master 900 one 500'), ...MINE, ASKED, absent(1), board(2, 'data', '120 slave 130 zero 9')],
+    'serve elected by the sentinels, and no reachable pod has newer data',
+  ],
+  [
+    'leaves it to incomplete files that are far newer',
+    [self('data', 9, 0), ...THEIRS, board(1, 'blank'), board(2, 'incomplete', '100 slave 5000 one 9000')],
+    SECOND_IS_BEST,
   ],
   [
     'starts if recover has chosen it, with a single sentinel',

@@ -60,7 +60,7 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
     ['a node that has replicated since a recover', 'slave 1800000900 other 5', 1_800_000_001, false],
   ])('%s (%s, epoch %i) keeps its files aside: %s', (_, position, epoch, expected) => {
     const input = `sentinel a names b:1 ${epoch}\nmaster_replid:now\r\nmaster_replid2:before\r\nsecond_repl_offset:101\r\n`
-    const script = `if master_may_lack '1 ${position}'; then echo true; else echo false; fi`
+    const script = `if master_may_lack '1 ${position}' ${position.split(' ')[2]}; then echo true; else echo false; fi`
     expect(shell(command, ['core', 'core-data'], script, { input })).toBe(`${expected}\n`)
   })
 })

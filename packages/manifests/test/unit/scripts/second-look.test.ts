@@ -36,7 +36,7 @@ beforeEach(() => {
     }`,
   )
   program('redis-server', 'echo "the server starts"; cat "$1"')
-  program('redis-cli', 'exit 1')
+  program('redis-cli', 'case $* in *"INFO replication") echo role:master ;; *) exit 1 ;; esac')
 })
 afterEach(() => rmSync(folder, { recursive: true, force: true }))
 

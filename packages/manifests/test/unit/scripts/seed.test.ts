@@ -132,17 +132,6 @@ const CASES: readonly Case[] = [
     `wait only a minority of the sentinels reports ${address(0)} as master, and the newest data may exist only on redis-2. Start what is missing, or run recover`,
   ],
   [
-    'does not confirm one that has missed a failover',
-    [
-      limits(0),
-      `sentinel sentinel-0 names ${address(0)} 0`,
-      board(0, 'data 3 master 900 one 8'),
-      blank(1),
-      board(2, 'data 4 master 950 two 9'),
-    ],
-    `wait only a minority of the sentinels reports ${address(0)} as master, and redis-2 has newer data. Run recover`,
-  ],
-  [
     'confirms a single sentinel in a new cluster',
     [limits(0), `sentinel sentinel-0 names ${address(0)} 0`, blank(0), blank(1), blank(2)],
     `watch ${address(0)} reported by another sentinel at epoch 0`,
