@@ -174,6 +174,7 @@ decide() {
         if (promoted != "" || copy[best] == "running") verdict("wait the master " named " is down, and the sentinels have yet to promote" (promoted != "" ? promoted : " " best))
         if (!may_start) verdict("wait " awaiting(absentees))
         if (master in copy ? copy[master] == "data" : !is_cache && !has_waited) verdict("wait the master " named " is unreachable and may have the newest data")
+        if (best == master) verdict("wait the master " named " has not started yet: read its log if this lasts")
         verdict(best == me ? "inherit " named : "wait " best " has the best copy of the data, and starts first")
       }
       if (strangers != "") verdict("wait this pod is the elected master, but is refused by" strangers why)
