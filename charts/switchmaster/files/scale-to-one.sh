@@ -15,12 +15,16 @@ ask() {
 # The cluster may have been scaled up again before this pod started.
 [ "$REDIS_PODS" = 1 ] || exit 0
 deadline=$(($(date +%s) + 90))
+replicas='[01]'
 while [ "$(date +%s)" -lt "$deadline" ]; do
-  # A master that is stopping or has been replaced refuses writes with 1000.
-  case $(ask CONFIG GET min-replicas-to-write | tail -n 1) in 0 | 1000) break ;; esac
-  # A pod must have left, because the upgrade may have failed before it reached the StatefulSet.
-  case $(ask INFO replication) in
-    *role:master*connected_slaves:[01][!0-9]*) ask CONFIG SET min-replicas-to-write 0 && break ;;
+  case $replicas/$(ask CONFIG GET min-replicas-to-write | tail -n 1) in
+    # The pod restores the setting if a leaving master connects as its replica, so this keeps watching after a change.
+    0/0) sleep 0.3 ;;
+    # A master that is stopping or has been replaced refuses writes with 1000.
+    */0 | */1000) break ;;
+    # A pod must have left, because the upgrade may have failed before it reached the StatefulSet.
+    *) ask INFO replication | tr -d '\r\n' | grep -q "role:master.*connected_slaves:${replicas}[^0-9]" &&
+      ask CONFIG SET min-replicas-to-write 0 && replicas=0 deadline=$(($(date +%s) + 30)) ;;
   esac
   sleep 0.2
 done
