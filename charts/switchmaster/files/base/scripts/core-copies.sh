@@ -4,9 +4,8 @@
 # STATE is that of data_state, or "standby" for complete data on a node that must never be promoted. core-position.sh explains the rest.
 # For a node without complete data, the position only says how far it may have confirmed writes.
 
-# What this node shows, and when it first and last showed it to the sentinels.
-board_text='' board_first_shown_at='' board_shown_at=0
-BRIEF_WAIT_SECONDS=8
+# What this node shows, since when it waits, and when it last showed it to the sentinels.
+board_text='' board_waiting_since='' board_shown_at=0
 # The address that an operator's `recover` has chosen, while that command runs.
 recovered_master=''
 
@@ -70,19 +69,21 @@ update_board() {
 # --- The board on the sentinels ---
 # A node names a connection to each sentinel, which changes no setting and ends by itself. `recover` answers in the same way.
 
-# show_board_to_sentinels [unless-brief]: shows it for about five seconds, and sets recovered_master. The first seconds of a wait are
-# usually an ordinary start, which is short of CPU and needs no operator.
+# wait_is_brief: succeeds for some seconds after its first call. That is usually an ordinary start, which is short of CPU and needs no
+# operator.
+wait_is_brief() {
+  read_clock
+  [ "$REPLY" -lt $((${board_waiting_since:=$REPLY} + 8000)) ]
+}
+
+# show_board_to_sentinels: shows it for about five seconds, and sets recovered_master.
 show_board_to_sentinels() {
-  local sentinel name now
-  now=$(date +%s)
-  : "${board_first_shown_at:=$now}"
-  [ "$now" -ge $((board_shown_at + 2)) ] || return 0
-  [ -z "${1:-}" ] || [ "$now" -ge $((board_first_shown_at + BRIEF_WAIT_SECONDS)) ] || return 0
-  board_shown_at=$now
+  local sentinel name
+  [ "$(date +%s)" -ge $((board_shown_at + 2)) ] || return 0
+  board_shown_at=$(date +%s)
   name=$(echo "switchmaster-waiting $(address_of "$SELF") $board_text $MASTER_NAME" | tr ' ' ,)
   for sentinel in $(sentinel_names); do (ASK_TIMEOUT=5 ask_sentinel "$sentinel" -r 2 -i 5 CLIENT SETNAME "$name" >/dev/null &); done
-  [ "$now" -ge $((board_first_shown_at + BRIEF_WAIT_SECONDS)) ] || return 0
-  recovered_master=$(gather named_connections | sed -n 's/^recover //p' | head -n 1)
+  wait_is_brief || recovered_master=$(gather named_connections | sed -n 's/^recover //p' | head -n 1)
 }
 
 # gather_named_connections: is a group of gather. It asks only the sentinels that report a master, because a silent one takes a second.

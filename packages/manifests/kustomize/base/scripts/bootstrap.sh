@@ -119,7 +119,7 @@ start_board() {
 # shellcheck disable=SC2154 # core.sh declares last_logged
 show_board() {
   start_board
-  show_board_to_sentinels unless-brief
+  wait_is_brief || show_board_to_sentinels
   [ "$board_written" != "$last_logged" ] || return 0
   [ "$(ask_node "127.0.0.1:$(board_port_of "$SELF")" MSET board "$board_text" reason "$last_logged")" != OK ] || board_written=$last_logged
 }
