@@ -68,6 +68,8 @@ restore_priority_after_sync() {
     reload_credentials
     ! may_inherit || break
   done
+  # A node that can confirm writes must no longer be recorded as empty.
+  ask_redis "$SELF" INFO | record_position
   until restore_priority; do
     sleep_while_running 2 || return 0
     reload_credentials
