@@ -15,7 +15,7 @@ LOG_NAME=backup
 FOLDER=${1:-}
 KEEP=${KEEP:-14}
 MASTER_NAME=${REDIS_SENTINEL_MASTER_NAME:-mymaster}
-# Nobody waits for this job, so a busy server gets time to reply.
+# This job is not urgent, so a busy server gets time to reply.
 ASK_TIMEOUT=5
 
 fail() {

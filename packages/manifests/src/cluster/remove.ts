@@ -35,7 +35,7 @@ export interface Removed {
 
 const NEVER = new AbortController().signal
 
-/** Whoever deletes the data may want to restore a backup next. */
+/** The backups are kept, because a restore often follows the deletion of the data. */
 const NOT_BACKUPS = 'app.kubernetes.io/component!=backup'
 
 const deleteOne = async (connection: Connection, target: Target, signal: AbortSignal): Promise<boolean> => {
