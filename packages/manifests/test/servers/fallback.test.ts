@@ -23,7 +23,10 @@ test('pods that restart with an unusable redis.conf run with the previous one, u
   expect(await emptied.ask('CONFIG', 'GET', 'hz')).toEqual(['hz', '15'])
   expect(await master.ask('SET', 'key', 'value')).toBe('OK')
   expect(kept.output(mark)).toMatch(/ERROR: redis\.conf is unusable.*maxmemory-polcy/s)
-  expect(await kept.run('probe.sh', 'ready')).toEqual({ code: 1, output: expect.stringContaining('is unusable') })
+  // The pod's monitor sees the replication link at its next poll.
+  await expect
+    .poll(() => kept.run('probe.sh', 'ready'), { timeout: 30_000 })
+    .toEqual({ code: 1, output: expect.stringContaining('is unusable') })
   expect(await master.run('switchmaster.sh', 'status')).toEqual({
     code: 1,
     output: expect.stringContaining(`PROBLEM: ${kept.name} runs with the previous redis.conf`),

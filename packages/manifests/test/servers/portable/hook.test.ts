@@ -103,6 +103,8 @@ test('with TLS, the connection for the pause ends when its master is removed', a
   await using cluster = await start({ tls: true, replicas: 0, sentinels: 1 })
   const { master } = cluster
   const sentinel = cluster.sentinels[0] as ServerProcess
+  // A master that is added while the listener starts is both in the file and in an event, and gets two connections.
+  await expect.poll(() => connectionsTo(master), SOON).toBe(1)
   for (const name of ['other', 'other', 'third']) {
     await sentinel.ask('SENTINEL', 'MONITOR', name, master.host, master.port, 1)
     await expect.poll(() => connectionsTo(master), SOON).toBe(2)
@@ -119,6 +121,7 @@ test('with TLS, a user who may not hear of removals still gets a connection for 
   await using cluster = await start({ tls: true, replicas: 0, sentinels: 1 })
   const { master } = cluster
   const sentinel = cluster.sentinels[0] as ServerProcess
+  await expect.poll(() => connectionsTo(master), SOON).toBe(1)
   await sentinel.ask('ACL', 'SETUSER', 'default', 'resetchannels', '&+*', '&-failover-*', '&__sentinel__:hello')
   await sentinel.ask('SENTINEL', 'MONITOR', 'other', master.host, master.port, 1)
   await expect.poll(() => sentinel.ask('CLIENT', 'LIST'), SOON).toMatch(/( sub=2 .*){2}/s)
