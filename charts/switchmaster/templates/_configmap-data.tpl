@@ -7,6 +7,7 @@ sentinels: {{ .Values.sentinel.replicaCount | quote }}
 down-after-ms: {{ int64 .Values.sentinel.downAfterMilliseconds | quote }}
 failover-timeout-ms: {{ int64 .Values.sentinel.failoverTimeout | quote }}
 failover-hook: {{ .Values.sentinel.failoverHook | quote }}
+auth: none
 {{- if .Values.cache.enabled }}
 defaults.conf: {{ .Files.Get "files/components/cache/defaults.conf" | toJson }}
 {{- else }}
@@ -61,6 +62,7 @@ monitor-sentinel.sh: {{ .Files.Get "files/base/scripts/monitor-sentinel.sh" | to
 own-settings.sh: {{ .Files.Get "files/base/scripts/own-settings.sh" | toJson }}
 own-settings.txt: {{ .Files.Get "files/base/scripts/own-settings.txt" | toJson }}
 placement.sh: {{ .Files.Get "files/base/scripts/placement.sh" | toJson }}
+pod-users.sh: {{ .Files.Get "files/base/scripts/pod-users.sh" | toJson }}
 prestop.sh: {{ .Files.Get "files/base/scripts/prestop.sh" | toJson }}
 probe.sh: {{ .Files.Get "files/base/scripts/probe.sh" | toJson }}
 progress.sh: {{ .Files.Get "files/base/scripts/progress.sh" | toJson }}
@@ -73,6 +75,8 @@ sentinel-start.sh: {{ .Files.Get "files/base/scripts/sentinel-start.sh" | toJson
 sentinel-state.sh: {{ .Files.Get "files/base/scripts/sentinel-state.sh" | toJson }}
 status.sh: {{ .Files.Get "files/base/scripts/status.sh" | toJson }}
 switchmaster.sh: {{ .Files.Get "files/base/scripts/switchmaster.sh" | toJson }}
+users.sh: {{ .Files.Get "files/base/scripts/users.sh" | toJson }}
+users.txt: {{ .Files.Get "files/base/scripts/users.txt" | toJson }}
 write-probe.sh: {{ .Files.Get "files/base/scripts/write-probe.sh" | toJson }}
 {{- end }}
 

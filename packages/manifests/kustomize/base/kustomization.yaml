@@ -21,6 +21,7 @@ configMapGenerator:
       # A vote that was split is taken again after twice this time.
       - failover-timeout-ms=10000
       - failover-hook=true
+      - auth=all
     files:
       - defaults.conf
       - sentinel.conf
@@ -58,6 +59,7 @@ configMapGenerator:
       - scripts/own-settings.sh
       - scripts/own-settings.txt
       - scripts/placement.sh
+      - scripts/pod-users.sh
       - scripts/prestop.sh
       - scripts/probe.sh
       - scripts/progress.sh
@@ -70,4 +72,6 @@ configMapGenerator:
       - scripts/sentinel-state.sh
       - scripts/status.sh
       - scripts/switchmaster.sh
+      - scripts/users.sh
+      - scripts/users.txt
       - scripts/write-probe.sh

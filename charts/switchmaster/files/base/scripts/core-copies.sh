@@ -92,12 +92,13 @@ gather_named_connections() {
   for sentinel in $(echo "$sentinel_facts" | awk '$3 == "names" { print $2 }'); do start_request named_connections "$sentinel"; done
 }
 
-# named_connections SENTINEL: prints the boards of this master's nodes, and "recover ADDRESS". An application's user cannot ask for that.
+# named_connections SENTINEL: prints the boards of this master's nodes, and "recover ADDRESS". Any user can name a connection,
+# so only those of the administrator and of the scripts' own user count.
 named_connections() {
   ask_sentinel "$1" CLIENT LIST | awk -v nodes=" $(redis_names) " -v master="$MASTER_NAME" -v own="${host_sentinel_user:-default}" '
-    match($0, / name=switchmaster-(waiting|recover),[^ ]*/) {
+    (index($0 " ", " user=default ") || index($0 " ", " user=" own " ")) && match($0, / name=switchmaster-(waiting|recover),[^ ]*/) {
       split(substr($0, RSTART, RLENGTH), word, ",")
-      if (word[1] ~ /recover/) { if (index($0 " ", " user=default ") || index($0 " ", " user=" own " ")) print "recover", word[2] }
+      if (word[1] ~ /recover/) print "recover", word[2]
       else if (word[9] == master || index(nodes, " " word[2] " ")) print "board", word[2], word[2], word[3], word[4], word[5], word[6], word[7], word[8]
     }'
 }

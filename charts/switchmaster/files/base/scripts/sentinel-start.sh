@@ -68,6 +68,8 @@ check_environment
 start_hosts_file
 check_join
 check_failover_hook
+own_sentinel_settings >"$RUN_DIR/own.conf"
+list_users <"$RUN_DIR/own.conf"
 begun=$(date +%s)
 await_seconds=$(setting await-seconds 60)
 

@@ -36,7 +36,7 @@ export const shippedMonitorConfig = (): Record<string, string> =>
 export const scriptsIn = (clusterFolder: string): string => join(clusterFolder, 'scripts')
 
 const isPortable = (name: string): boolean =>
-  [HOOK, LISTENER, 'host.sh'].includes(name) || /^(core|supervise).*\.sh$/.test(name)
+  [HOOK, LISTENER, 'host.sh', 'users.sh', 'users.txt'].includes(name) || /^(core|supervise).*\.sh$/.test(name)
 
 /** Copies the scripts that need no Kubernetes. It makes them executable, because a package does not keep file modes. */
 export const copyScripts = async (from: string, to: string): Promise<void> => {

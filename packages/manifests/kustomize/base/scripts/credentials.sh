@@ -2,10 +2,11 @@
 # A pod's passwords and certificate: its copy of the Secrets, the proof that the other pods accept them, and their rotation.
 # Needs core-discovery.sh, which describes the facts.
 
+. "$SCRIPTS/pod-users.sh"
+
 trial_fingerprint=''          # The credentials that a starting pod is trying.
 trial_began=0                 # Since when it has waited for silent peers.
 trial_facts=''                # The latest facts, with earlier refusals carried over.
-rotation_allowed_password=''  # The password that was last added to the server.
 rotation_warned=''            # Set once the log says that the new certificate is not accepted.
 
 # --- The pod's copy of the Secrets ---
@@ -21,9 +22,30 @@ copy_secrets() {
       await_file "$TLS_DIR/$file" "the Secret redis-tls with the keys ca.crt, tls.crt and tls.key is not mounted, or has no $file. Create it."
     done
   fi
+  await_passwords
   rm -rf "$RUN_DIR/auth"
   (umask 077 && mkdir "$RUN_DIR/auth" && cp "$AUTH_DIR/password" "$AUTH_DIR/sentinel-password" "$RUN_DIR/auth/")
   ! uses_tls || copy_certificate "$RUN_DIR/tls"
+}
+
+# await_passwords: a command that fails, such as a missing openssl, leaves a Secret with empty values. The manifests always set auth.
+await_passwords() {
+  local key keys
+  read_line "$CONFIG_DIR/auth"
+  case $REPLY in
+    all) keys='password sentinel-password' ;;
+    redis) keys=password ;;
+    none) keys='' ;;
+    '') keys='' && log_once 'WARNING: the setting auth is missing, so an empty password lets everybody in' ;;
+    *) exit_with_error "the setting auth is '$REPLY'. Set it to all, redis or none." ;;
+  esac
+  for key in $keys; do
+    until read_line "$AUTH_DIR/$key" && [ -n "$REPLY" ]; do
+      log_once "WAITING: the key $key of the Secret redis-auth is empty. Give it a password, or turn authentication off explicitly."
+      mark_waiting
+      sleep 1
+    done
+  done
 }
 
 # copy_certificate FOLDER: copies the mounted certificate there.
@@ -224,6 +246,7 @@ is_locked_out() {
 # rotate_passwords: does nothing while the Secret is unchanged.
 rotate_passwords() {
   local unfit='' key new old
+  update_users
   for key in password sentinel-password; do
     read_line "$AUTH_DIR/$key" && new=$REPLY
     load_secret "$key" && old=$REPLY
@@ -232,7 +255,7 @@ rotate_passwords() {
       continue
     fi
     case $SELF_KIND/$key in
-      redis/password | sentinel/sentinel-password) allow_password "$new" ;;
+      redis/password | sentinel/sentinel-password) allow_password default "$new" ;;
     esac
     [ "$new" != "$old" ] || continue
     peers_accept_password "$key" || continue
@@ -246,15 +269,6 @@ rotate_passwords() {
     log "using the new $key; this server also accepts its previous password until it restarts"
   done
   [ -z "$unfit" ] || log_once "a password cannot be added or removed while the pods run (changed keys:$unfit). Hibernate the cluster, then wake it"
-}
-
-# allow_password PASSWORD: adds it to the server, once. It is also added with a trailing newline, as in a Secret that was made from a
-# file, because the exporter and every program that reads it from a variable send that newline.
-allow_password() {
-  local word
-  [ "$1" != "$rotation_allowed_password" ] || return 0
-  word=$(quoted ">$1")
-  [ "$(printf 'ACL SETUSER default %s %s\n' "$word" "${word%?}\n\"" | ask_self)" != OK ] || rotation_allowed_password=$1
 }
 
 # send_password COMMAND PASSWORD: uses standard input, because others can read the arguments of a process. If the server does not

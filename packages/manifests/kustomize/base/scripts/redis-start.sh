@@ -80,9 +80,10 @@ trap 'stop_board; stop_offline_server; log "terminated before the server started
 check_environment
 # After a full disk, the loop that follows DNS is still running.
 [ -n "${ROOM_NEEDED_KIB:-}" ] || start_hosts_file
-rm -f "$RUN_DIR/state"
+rm -f "$RUN_DIR/state" "$USERS"
 choose_settings
 check_own_settings
+list_users <"$(own_conf)"
 reset_startup_timers
 
 # shellcheck disable=SC2154 # core-startup.sh declares sentinel_facts
