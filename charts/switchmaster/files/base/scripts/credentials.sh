@@ -1,8 +1,6 @@
 # shellcheck shell=sh
 # A pod's passwords and certificate: its copy of the Secrets, the proof that the other pods accept them, and their rotation.
-# Needs core-discovery.sh, which describes the facts.
-
-. "$SCRIPTS/pod-users.sh"
+# Needs core-discovery.sh, which describes the facts. Rotation also needs pod-users.sh.
 
 trial_fingerprint=''          # The credentials that a starting pod is trying.
 trial_began=0                 # Since when it has waited for silent peers.
@@ -28,19 +26,18 @@ copy_secrets() {
   ! uses_tls || copy_certificate "$RUN_DIR/tls"
 }
 
-# await_passwords: a command that fails, such as a missing openssl, leaves a Secret with empty values. The manifests always set auth.
+# await_passwords: a command that fails, such as a missing openssl, leaves a Secret with empty values. The manifests always set auth, so
+# only scripts that run without them lack it.
 await_passwords() {
-  local key keys
-  read_line "$CONFIG_DIR/auth"
-  case $REPLY in
-    all) keys='password sentinel-password' ;;
-    redis) keys=password ;;
-    none) keys='' ;;
-    '') keys='' && log_once 'WARNING: the setting auth is missing, so an empty password lets everybody in' ;;
-    *) exit_with_error "the setting auth is '$REPLY'. Set it to all, redis or none." ;;
-  esac
-  for key in $keys; do
+  local auth key
+  auth=$(setting auth unset)
+  case $auth in all | redis | none | unset) ;; *) exit_with_error "the setting auth is '$auth'. Set it to all, redis or none." ;; esac
+  for key in password sentinel-password; do
     until read_line "$AUTH_DIR/$key" && [ -n "$REPLY" ]; do
+      case $auth/$key in
+        none/* | redis/sentinel-password) break ;;
+        unset/*) log_once 'WARNING: a password is empty, so everybody gets in' && break ;;
+      esac
       log_once "WAITING: the key $key of the Secret redis-auth is empty. Give it a password, or turn authentication off explicitly."
       mark_waiting
       sleep 1
@@ -246,7 +243,7 @@ is_locked_out() {
 # rotate_passwords: does nothing while the Secret is unchanged.
 rotate_passwords() {
   local unfit='' key new old
-  update_users
+  for_each_user allow_password
   for key in password sentinel-password; do
     read_line "$AUTH_DIR/$key" && new=$REPLY
     load_secret "$key" && old=$REPLY

@@ -8,6 +8,7 @@ SCRIPTS=${SCRIPTS:-$(dirname "$0")}
 . "$SCRIPTS/core-data.sh"
 . "$SCRIPTS/core-switchover.sh"
 . "$SCRIPTS/credentials.sh"
+. "$SCRIPTS/pod-users.sh"
 . "$SCRIPTS/own-settings.sh"
 . "$SCRIPTS/sentinel-links.sh"
 . "$SCRIPTS/redis-state.sh"

@@ -7,6 +7,7 @@ SCRIPTS=${SCRIPTS:-$(dirname "$0")}
 . "$SCRIPTS/lib.sh"
 . "$SCRIPTS/core-discovery.sh"
 . "$SCRIPTS/credentials.sh"
+. "$SCRIPTS/pod-users.sh"
 . "$SCRIPTS/sentinel-links.sh"
 . "$SCRIPTS/sentinel-state.sh"
 

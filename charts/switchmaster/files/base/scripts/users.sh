@@ -11,7 +11,11 @@ fail() { printf '%s\n' "$*" >&2 && exit 2; }
 # check_channel USER RULE: the shell's patterns are those of Redis, except for the sign of negation.
 check_channel() {
   local pattern
-  case $2 in allchannels) pattern='*' ;; '&'*) pattern=$(printf %s "${2#&}" | sed 's/\[^/[!/g') ;; *) return 0 ;; esac
+  case $2 in
+    [Aa][Ll][Ll][Cc][Hh][Aa]*) pattern='*' ;;
+    '&'*) pattern=$(printf %s "${2#&}" | sed 's/\[^/[!/g') ;;
+    *) return 0 ;;
+  esac
   # shellcheck disable=SC2194,SC2254 # the pattern is the variable
   case __sentinel__:hello in
     $pattern) fail "the rule $2 lets the user $1 publish on __sentinel__:hello, and so replace the master. Name its channels, or write CHANNELS for all others." ;;
@@ -33,21 +37,26 @@ check_declarations() {
       '' | *[!abcdefghijklmnopqrstuvwxyz0-9-]*) fail "a user is named '$name'. Use lowercase letters, digits and dashes." ;;
     esac
     for rule in $rules; do
-      case $rule in nopass | reset | resetpass | [\>\<\#!]*) fail "the rules of the user $name set a password, or have a comment. Leave that out." ;; esac
+      case $rule in
+        [Nn][Oo][Pp][Aa][Ss][Ss] | [Rr][Ee][Ss][Ee][Tt] | [\>\<\#!]*) fail "the rules of the user $name set a password, or have a comment. Leave that out." ;;
+      esac
       rule=${rule#\(}
       [ "$servers" = sentinel ] || check_channel "$name" "${rule%\)}"
     done
   done
 }
 
-case ${1:-} in redis | sentinel) ;; *) fail 'usage: users.sh redis|sentinel [FILE]' ;; esac
+case ${1:-} in
+  redis) if is_redis_6; then servers=redis-6; else servers=redis-7; fi ;;
+  redis-6 | redis-7 | sentinel) servers=$1 ;;
+  *) fail 'usage: users.sh redis|redis-6|redis-7|sentinel [FILE]' ;;
+esac
 declarations=''
 [ ! -f "${2:-}" ] || declarations=$(sed "1s/^$(printf '\357\273\277')//" "$2" | tr -d '\r')
 printf '%s\n' "$declarations" | check_declarations
-if is_redis_6; then version=6; else version=7; fi
 
-printf '%s\n' "$declarations" | awk -v kind="$1" -v version="$version" '
-  $1 != kind && $1 != kind "-" version { next }
+printf '%s\n' "$declarations" | awk -v kind="${servers%-*}" -v version="$servers" '
+  $1 != kind && $1 != version { next }
   !($2 in rules) {
     names[++count] = $2
     origin[$2] = FILENAME == ARGV[1] ? "shipped" : "declared"

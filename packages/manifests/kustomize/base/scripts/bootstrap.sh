@@ -4,6 +4,7 @@
 
 . "$SCRIPTS/core-startup.sh"
 . "$SCRIPTS/credentials.sh"
+. "$SCRIPTS/pod-users.sh"
 . "$SCRIPTS/etc-hosts.sh"
 . "$SCRIPTS/placement.sh"
 

@@ -30,35 +30,35 @@ list_users() {
   done 3>"$USERS"
 }
 
-# user_settings: prints the lines for the server's configuration.
-user_settings() {
-  local name rules
+# for_each_user FUNCTION: calls it with NAME PASSWORD RULES for each user that has a password. Fails if a call does.
+for_each_user() {
+  local name rules result=0
   [ -f "$USERS" ] || return 0
   while read -r name rules; do
-    ! load_user_password "$name" || printf 'user %s on %s %s\n' "$name" "$(quoted ">$REPLY")" "$rules"
+    ! load_user_password "$name" || "$1" "$name" "$REPLY" "$rules" </dev/null || result=1
   done <"$USERS"
+  return "$result"
 }
 
-# update_users: gives the running server the users and passwords that the Secret has gained. It starts no process while there are none.
-update_users() {
-  local name rules
-  while read -r name rules; do
-    ! load_user_password "$name" || allow_password "$name" "$REPLY" "$rules"
-  done <"$USERS"
-}
+# user_setting NAME PASSWORD RULES: prints the line for the server's configuration.
+user_setting() { printf 'user %s on %s %s\n' "$1" "$(quoted ">$2")" "$3"; }
+
+# is_allowed NAME PASSWORD: succeeds if allow_password has added it. It starts no process.
+is_allowed() { case $users_allowed in *"$NEWLINE$1 $2$NEWLINE"*) ;; *) return 1 ;; esac; }
 
 # allow_password NAME PASSWORD [RULES]: adds it to the server, once, and the user too if it is missing. It is also added with a trailing
 # newline, as in a Secret that was made from a file, because a program that reads it from a variable sends that newline.
 allow_password() {
-  local word rules=''
-  case $users_allowed in *"$NEWLINE$1 $2$NEWLINE"*) return 0 ;; esac
-  case $(ask_self ACL USERS </dev/null | tr '\n' ' ' | sed 's/^/ /') in
-    *" $1 "*) ;;
-    *' default '*) rules="on ${3:-}" ;;
-    *) return 0 ;;
+  local word rules='' reply
+  ! is_allowed "$1" "$2" || return 0
+  case $NEWLINE$(ask_self ACL USERS)$NEWLINE in
+    *"$NEWLINE$1$NEWLINE"*) ;;
+    *"${NEWLINE}default$NEWLINE"*) rules="on ${3:-}" ;;
+    *) return 1 ;;
   esac
   word=$(quoted ">$2")
-  [ "$(printf 'ACL SETUSER %s %s %s %s\n' "$1" "$word" "${word%?}\n\"" "$rules" | ask_self)" = OK ] || return 0
+  reply=$(printf 'ACL SETUSER %s %s %s %s\n' "$1" "$word" "${word%?}\n\"" "$rules" | ask_self)
+  [ "$reply" = OK ] || { log_once "WARNING: could not update the user $1: ${reply:-no reply}" && return 1; }
   case $1/$rules/$users_allowed in
     default/*) ;;
     "$1"/on*) log "added the user $1" ;;

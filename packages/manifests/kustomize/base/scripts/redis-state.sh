@@ -469,4 +469,4 @@ read_replication() {
   return 1
 }
 
-operator_changed_something() { is_fenced || ! passwords_are_current || certificate_changed || is_rescaled; }
+operator_changed_something() { is_fenced || ! passwords_are_current || ! for_each_user is_allowed || certificate_changed || is_rescaled; }

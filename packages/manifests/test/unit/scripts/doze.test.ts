@@ -22,7 +22,7 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
       ${meanwhile}
       await_change 5
       echo "\${node_replica_offsets#fd00::1:6379=}"`
-    const parts = ['lib', 'credentials', 'redis-state']
+    const parts = ['lib', 'credentials', 'pod-users', 'redis-state']
     return Number(shell(command, parts, script, { env: { ANSWERS: answers.join('') } }))
   }
   const steady = [1, 2, 3, 4, 5, 6, 7, 8].map((offset) => info(offset))
@@ -43,7 +43,12 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
     expect(followedUpTo([])).toBe(0)
   })
 
-  test.each([': >fenced', 'echo new >password', 'echo new >sentinel-password'])('within seconds of %s', (meanwhile) => {
+  test.each([
+    ': >fenced',
+    'echo new >password',
+    'echo new >sentinel-password',
+    'USERS=users; echo program >users; echo new >program-password',
+  ])('within seconds of %s', (meanwhile) => {
     expect(followedUpTo(steady, meanwhile)).toBe(3)
   })
 

@@ -25,5 +25,6 @@ test('a setting that is missing counts as the base has it', () => {
   const base = configMapGenerator.find(({ name }: { name: string }) => name === 'redis-config')
   const lib = readFileSync(`${SCRIPTS}lib.sh`, 'utf8')
   const fallbacks = [...lib.matchAll(/^read_line "\$CONFIG_DIR\/(\S+)" && \w+=\$\{REPLY:-(\S+)\}$/gm)]
-  expect(fallbacks.map(([, name, value]) => `${name}=${value}`)).toEqual(base.literals)
+  // auth has no fallback, so that the scripts can run outside a pod without passwords. The base must therefore set it.
+  expect([...fallbacks.map(([, name, value]) => `${name}=${value}`), 'auth=all']).toEqual(base.literals)
 })

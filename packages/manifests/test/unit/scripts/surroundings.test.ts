@@ -9,7 +9,7 @@ let folder: string
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'switchmaster-surroundings-'))
   for (const part of ['config', 'auth']) mkdirSync(join(folder, part))
-  for (const name of ['password', 'sentinel-password']) writeFileSync(join(folder, 'auth', name), '')
+  for (const name of ['password', 'sentinel-password']) writeFileSync(join(folder, 'auth', name), 'secret')
 })
 afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
@@ -26,14 +26,16 @@ const check = (
     env = SERVICES,
     server = '/bin/true',
     limitMs = 10_000,
+    before = '',
     after = '',
-  }: { env?: Record<string, string>; server?: string; limitMs?: number; after?: string },
+  }: { env?: Record<string, string>; server?: string; limitMs?: number; before?: string; after?: string },
 ) => {
   const text = `
     set -u
     . "${SCRIPTS}lib.sh"
     . "${SCRIPTS}bootstrap.sh"
     SERVER=${server} CLI=/bin/true
+    ${before}
     check_environment
     echo all is there
     ${after}`
@@ -57,6 +59,20 @@ const check = (
 describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('in %s, a pod', (_, command) => {
   test('goes on where everything is there', () => {
     expect(check(command, {})).toMatchObject({ status: 0, stdout: 'all is there\n' })
+  })
+
+  test.each([
+    ['all', 'password', 'WAITING: the key password'],
+    ['all', 'sentinel-password', 'WAITING: the key sentinel-password'],
+    ['redis', 'password', 'WAITING: the key password'],
+    ['redis', 'sentinel-password', 'all is there'],
+    ['none', 'password', 'all is there'],
+    ['off', 'password', "ERROR: the setting auth is 'off'"],
+  ])('with auth=%s and an empty %s: %s', (auth, key, first) => {
+    writeFileSync(join(folder, 'config/auth'), auth)
+    writeFileSync(join(folder, 'auth', key), '\n')
+    // The wait ends at its first sleep.
+    expect(check(command, { before: 'sleep() { exit; }' }).stdout.split('\n')[0]).toContain(first)
   })
 
   test.each(['2', '4', '1', '0', 'three', '-3'])('does not start with %s sentinels', (sentinels) => {
