@@ -11,6 +11,7 @@ x-server: &server
   configs:
     - { source: redis.conf, target: /etc/redis/redis.conf }
     - { source: sentinel.conf, target: /etc/redis/sentinel.conf }
+    - { source: users, target: /etc/redis/users }
     - { source: configure.sh, target: /etc/redis/configure.sh }
 
 x-scripts: &scripts ./scripts:/etc/redis/scripts:ro
@@ -20,6 +21,15 @@ x-cluster: &cluster
   REDIS_SENTINEL_MASTER_NAME: ${REDIS_SENTINEL_MASTER_NAME:-}
   REDIS_PASSWORD: ${REDIS_PASSWORD:?set it to the password of the data nodes}
   REDIS_SENTINEL_PASSWORD: ${REDIS_SENTINEL_PASSWORD:?set it to the password of the sentinels}
+  # These are passed on if they are set. Add the variables of the further users that you declare.
+  REDIS_PROGRAM_PASSWORD:
+  REDIS_LISTENER_PASSWORD:
+  REDIS_EXPORTER_PASSWORD:
+  REDIS_PASSWORD_ALT:
+  REDIS_SENTINEL_PASSWORD_ALT:
+  REDIS_PROGRAM_PASSWORD_ALT:
+  REDIS_LISTENER_PASSWORD_ALT:
+  REDIS_EXPORTER_PASSWORD_ALT:
 
 x-node: &node
   <<: *server
@@ -81,6 +91,7 @@ networks:
 configs:
   redis.conf: { file: ./redis.conf }
   sentinel.conf: { file: ./sentinel.conf }
+  users: { file: ./users }
   configure.sh: { file: ./configure.sh }
 
 volumes:

@@ -2,7 +2,7 @@
 # Usage: configure.sh redis|sentinel FILE [--listener]
 #
 # Creates or updates the file that a server starts with. The inputs are redis.conf or sentinel.conf beside this script, the files
-# that it includes, the passwords, REDIS_SENTINEL_MASTER_NAME, and FAILOVER_HOOK (false leaves out the hook).
+# that it includes, the file "users", the passwords, REDIS_SENTINEL_MASTER_NAME, and FAILOVER_HOOK (false leaves out the hook).
 # --listener says that hook-listener.sh starts the sentinel. Without it, the hook becomes the notification-script.
 # FILE also holds what the server and its operator have saved, so a directive is replaced only if its input has changed. Comments in
 # FILE record the inputs' checksums, so one rename updates both. Without that record, every input counts as changed.
@@ -127,7 +127,52 @@ hook() {
   fi
 }
 
+# check_passwords: a command that fails, such as a missing openssl, leaves an empty value.
+check_passwords() {
+  local variable variables
+  case ${SWITCHMASTER_AUTH:-all} in
+    all) variables='REDIS_PASSWORD REDIS_SENTINEL_PASSWORD' ;;
+    redis) variables=REDIS_PASSWORD ;;
+    none) variables='' ;;
+    *) fail "SWITCHMASTER_AUTH is '$SWITCHMASTER_AUTH'. Set it to all, redis or none." ;;
+  esac
+  for variable in $variables; do
+    [ -n "$(printenv "$variable")" ] || fail "$variable is empty, which would let everybody in. Set it, or turn authentication off with SWITCHMASTER_AUTH."
+  done
+}
+
+# alternate_of VARIABLE: prints the ACL rule for a second password, which a server accepts during a rotation.
+alternate_of() {
+  local alternate
+  alternate=$(printenv "$1_ALT") || :
+  [ -n "$alternate" ] || return 0
+  [ -n "$(printenv "$1")" ] || fail "$1_ALT is set, but $1 is not."
+  printf ' %s' "$(quoted ">$alternate")"
+}
+
+# declares PATTERN: succeeds if the template has a line that begins with these words.
+declares() { printf '%s\n' "$template" | tr -d "\"'" | grep -qE "^$1( |\$)"; }
+
+# user_lines: a user of scripts/users.sh exists if REDIS_NAME_PASSWORD is set.
+user_lines() {
+  local users name origin rules variable secret alternate
+  [ -f "$folder/users" ] || env | grep -v '^REDIS_SENTINEL_PASSWORD=' | grep -q '^REDIS_[A-Z0-9_]*_PASSWORD=' || return 0
+  users=$(sh "$folder/scripts/users.sh" "$kind" "$folder/users" 2>&1) || fail "$users"
+  while read -r name origin rules; do
+    variable=REDIS_$(printf %s "$name" | tr 'a-z-' 'A-Z_')_PASSWORD
+    alternate=$(alternate_of "$variable") || exit
+    secret=$(printenv "$variable") || [ "$origin" = declared ] || continue
+    [ -n "$secret" ] || fail "$variable is empty. Set it to the password of the user $name."
+    ! declares "[Uu][Ss][Ee][Rr] $name" || fail "$kind.conf declares the user $name too. Remove that line, or $variable."
+    ! declares '[Aa][Cc][Ll][Ff][Ii][Ll][Ee]' || fail "$kind.conf has an aclfile, which excludes other users. Declare $name there, and remove $variable."
+    printf 'user %s on %s%s %s\n' "$name" "$(quoted ">$secret")" "$alternate" "$rules"
+  done <<EOF
+$users
+EOF
+}
+
 print_inputs() {
+  user_lines
   if [ "$kind" = sentinel ]; then
     hook
     printf '%s\n' "$template"
@@ -141,7 +186,7 @@ print_inputs() {
 
 # merge: reads the inputs, a line "---" and the saved file, and prints the new file.
 merge() {
-  VERSION=${version%% sha=*} LOG_PREFIX=$log_prefix LC_ALL=C awk -v is_new="$is_new" -v kind="$kind" -v master_name="$master_name" '
+  ALTERNATE=$alternate VERSION=${version%% sha=*} LOG_PREFIX=$log_prefix LC_ALL=C awk -v is_new="$is_new" -v kind="$kind" -v master_name="$master_name" '
     function report(text) { if (!is_new) print ENVIRON["LOG_PREFIX"], text | "cat >&2" }
     function bare(text) { gsub(/^["\047]|["\047]$/, "", text); return text }
     function take_word(word) { match(value, /^[^ \t]*/); word = substr(value, 1, RLENGTH); sub(/^[^ \t]*[ \t]*/, "", value); return bare(word) }
@@ -209,7 +254,7 @@ merge() {
       }
       if (key == "user default" && "requirepass" in replaced && !(key in wanted)) {
         gsub(/ (#[0-9a-f]+|nopass|resetpass|">([^"\\]|\\.)*")/, "", line)
-        line = line " resetpass " (password == "" ? "nopass" : "\">" password "\"")
+        line = line " resetpass " (password == "" ? "nopass" : "\">" password "\"" ENVIRON["ALTERNATE"])
       }
       # Some versions of Sentinel save a password without quotes, whatever it contains.
       if (line == key " " ENVIRON["REDIS_PASSWORD"] && name == "auth-pass") return with_quotes(ENVIRON["REDIS_PASSWORD"])
@@ -251,6 +296,10 @@ merge() {
       wanted[key] = wanted[key] " " bare(value)
     }
     END {
+      # requirepass takes one password, so the second needs a line for the default user.
+      wanted["requirepass"] = wanted["requirepass"] ENVIRON["ALTERNATE"]
+      if (ENVIRON["ALTERNATE"] != "" && !("user default" in saved || "user default" in wanted || "aclfile" in wanted))
+        lines[++line_count] = "user default on \">" password "\"" ENVIRON["ALTERNATE"] " ~* &* +@all"
       # SENTINEL SET cannot bring back a script after SENTINEL REMOVE, and a file without a record may have the hook.
       hook = "sentinel notification-script " master_name
       if (!(hook in saved) || (last_server == "" && saved[hook] ~ /failover-hook\.sh$/)) applied[hook] = "unknown"
@@ -278,8 +327,10 @@ merge() {
 }
 
 case $option in '' | --listener) ;; *) fail "unknown option '$option'. The only one is --listener." ;; esac
-password=$(quoted "$REDIS_PASSWORD")
-sentinel_password=$(quoted "$REDIS_SENTINEL_PASSWORD")
+check_passwords
+password=$(quoted "${REDIS_PASSWORD:-}")
+sentinel_password=$(quoted "${REDIS_SENTINEL_PASSWORD:-}")
+if [ "$kind" = sentinel ]; then alternate=$(alternate_of REDIS_SENTINEL_PASSWORD); else alternate=$(alternate_of REDIS_PASSWORD); fi
 template=$(with_includes "$folder/$kind.conf" 0)
 if [ -s "$file" ]; then is_new=0 saved=$(cat "$file"); else is_new=1 saved=''; fi
 if [ "$kind" = sentinel ]; then

@@ -15,8 +15,12 @@ const MANUAL = [
 
 /** Someone who has tried Compose in the clone has an `.env` with passwords there, so the names are selected. */
 const SERVER = [
-  ['examples/compose', 'server', /^(\.gitattributes|compose\.yaml|(backup|configure)\.sh|(redis|sentinel)\.conf)$/],
-  ['examples/compose/scripts', 'server/scripts', /\.sh$/],
+  [
+    'examples/compose',
+    'server',
+    /^(\.gitattributes|compose\.yaml|users|(backup|configure)\.sh|(redis|sentinel)\.conf)$/,
+  ],
+  ['examples/compose/scripts', 'server/scripts', /\.(sh|txt)$/],
   ['examples/compose/systemd', 'server/systemd', /^switchmaster-/],
   ['packages/manifests/kustomize/components/metrics', 'server', /^(alerts\.yaml|dashboard\.json)$/],
 ]

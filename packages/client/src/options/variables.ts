@@ -56,6 +56,7 @@ const OF_THE_HARNESS = /^SWITCHMASTER_(SOURCE_ADDRESS|KIND|HELMS|SERVERS)$/
 /** The server scripts read these, and a command or an application on a server may share their environment. */
 const OF_THE_SERVERS: readonly string[] = [
   'SWITCHMASTER_ADDRESS',
+  'SWITCHMASTER_AUTH',
   'SWITCHMASTER_CLI',
   'SWITCHMASTER_CPU_MILLICORES',
   'SWITCHMASTER_HOSTS_FILE',

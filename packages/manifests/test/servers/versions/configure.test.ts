@@ -248,3 +248,70 @@ test.each([
   server.configure()
   expect(passwords()).toEqual(['own'])
 })
+
+test.each([
+  ['redis', 'program', 'REDIS_PASSWORD'],
+  ['sentinel', 'listener', 'REDIS_SENTINEL_PASSWORD'],
+] as const)('%s has the users whose passwords are set, with two during a rotation', async (kind, user, admin) => {
+  await using servers = new Servers()
+  const server = await startConfigured(servers, kind)
+  const logins = { default: admin, [user]: `REDIS_${user.toUpperCase()}_PASSWORD`, 'my-shop': 'REDIS_MY_SHOP_PASSWORD' }
+  const accepted = async (password: string) => {
+    const names = []
+    for (const name of Object.keys(logins)) if (await server.accepts(name, password)) names.push(name)
+    return names
+  }
+  const restartWith = async (password: string, alternate: string) => {
+    for (const name of Object.values(logins))
+      Object.assign(server.env, { [name]: password, [`${name}_ALT`]: alternate })
+    expect(await server.restart()).not.toContain('secret')
+  }
+  expect(await server.ask('ACL USERS')).toEqual(['admin', 'default'])
+  writeFileSync(join(server.template, '../users'), `\uFEFF${kind} my-shop\r\n`)
+  const next = `secret ${PASSWORD}`
+
+  await restartWith(PASSWORD, next)
+  for (const password of [PASSWORD, next]) expect(await accepted(password)).toEqual(Object.keys(logins))
+  await server.ask(kind === 'redis' ? 'CONFIG REWRITE' : 'SENTINEL FLUSHCONFIG')
+  await restartWith(next, PASSWORD)
+  for (const password of [PASSWORD, next]) expect(await accepted(password)).toEqual(Object.keys(logins))
+  await server.ask(kind === 'redis' ? 'CONFIG REWRITE' : 'SENTINEL FLUSHCONFIG')
+  await restartWith(next, '')
+  expect([await accepted(PASSWORD), await accepted(next)]).toEqual([[], Object.keys(logins)])
+
+  delete server.env[`REDIS_${user.toUpperCase()}_PASSWORD`]
+  expect(await server.restart()).toContain(`removed user ${user}`)
+  expect(await accepted(next)).toEqual(['default', 'my-shop'])
+})
+
+test('an empty password, or a user that cannot be created, is refused and changes nothing', async () => {
+  await using servers = new Servers()
+  const node = await startConfigured(servers, 'redis')
+  const [before, template, env] = [read(node.file), read(node.template), { ...node.env }]
+  const attempt = (variables: NodeJS.ProcessEnv, line = '', users = '') => {
+    for (const name of Object.keys(node.env)) delete node.env[name]
+    Object.assign(node.env, env, variables)
+    writeFileSync(node.template, `${template}${line}\n`)
+    writeFileSync(join(node.template, '../users'), users)
+    return node.attempt()
+  }
+  const program = { REDIS_PROGRAM_PASSWORD: 'secret' }
+  for (const [{ status, stderr }, reason] of [
+    [attempt({ REDIS_PASSWORD: '' }), 'REDIS_PASSWORD is empty'],
+    [attempt({ REDIS_SENTINEL_PASSWORD: undefined }), 'REDIS_SENTINEL_PASSWORD is empty'],
+    [attempt({ REDIS_PASSWORD: '', SWITCHMASTER_AUTH: 'redis' }), 'REDIS_PASSWORD is empty'],
+    [attempt({ SWITCHMASTER_AUTH: 'off' }), 'all, redis or none'],
+    [attempt({ REDIS_PROGRAM_PASSWORD: '' }), 'REDIS_PROGRAM_PASSWORD is empty'],
+    [attempt({ REDIS_PROGRAM_PASSWORD_ALT: 'secret' }), 'but REDIS_PROGRAM_PASSWORD is not'],
+    [attempt({}, '', 'redis billing'), 'REDIS_BILLING_PASSWORD is empty'],
+    [attempt({}, '', 'redis program &*'), '__sentinel__:hello'],
+    [attempt(program, 'user program on >own'), 'declares the user program too'],
+    [attempt(program, 'aclfile users.acl'), 'has an aclfile'],
+  ] as const)
+    expect({ status, stderr }).toEqual({ status: 2, stderr: expect.stringContaining(reason) })
+  expect(read(node.file)).toBe(before)
+
+  expect(attempt({ REDIS_SENTINEL_PASSWORD: '', SWITCHMASTER_AUTH: 'redis' }).status).toBe(0)
+  expect(attempt({ REDIS_PASSWORD: '', SWITCHMASTER_AUTH: 'none' }).status).toBe(0)
+  expect(read(node.file)).toContain('requirepass ""')
+})
