@@ -4,7 +4,9 @@ import { build, setUp, toolchain, workspace } from './setup/index.mjs'
 import { root } from './setup/paths.mjs'
 import { runQuietly } from './setup/shell.mjs'
 import { DERIVED_CONFS, withSharedSettings } from './shared-settings.mjs'
+import { SECURITY_PAGE, withShippedRules } from './shipped-rules.mjs'
 
+writeFileSync(SECURITY_PAGE, withShippedRules(readFileSync(SECURITY_PAGE, 'utf8')))
 for (const file of DERIVED_CONFS) writeFileSync(file, withSharedSettings(readFileSync(file, 'utf8')))
 
 // Regenerates charts/switchmaster. The old folder stays if the generator fails.
@@ -21,4 +23,4 @@ const { copyScripts, shippedScripts } = await import('../packages/e2e/dist/clust
 const scripts = join(root, 'examples/compose/scripts')
 rmSync(scripts, { recursive: true, force: true })
 await copyScripts(shippedScripts(), scripts)
-console.log('Wrote the shared settings, charts/switchmaster and examples/compose/scripts.')
+console.log("Wrote the manual's ACL rules, the shared settings, charts/switchmaster and examples/compose/scripts.")
