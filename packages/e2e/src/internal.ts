@@ -13,6 +13,7 @@ export { settingsFrom } from './clients/settings.js'
 export { switchmasterWith } from './clients/switchmaster.js'
 export { findRedisServer } from './clusters/local/binary.js'
 export { startMasters } from './clusters/local/start.js'
+export { APPLICATION_ENV, applicationUsers, deniedObjects } from './clusters/local/users.js'
 export { switchesOf } from './clusters/master.js'
 export { parseInfo, untilInfo } from './clusters/observe.js'
 export {

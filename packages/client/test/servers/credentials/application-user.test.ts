@@ -1,56 +1,82 @@
 import { createPool, type Options, Redis } from '@switchmaster/client'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { until } from '../../../../e2e/src/base/wait.js'
+import { deniedObjects } from '../../../../e2e/src/clusters/local/users.js'
 import { type LocalCluster, startLocal } from '../../../../e2e/src/index.js'
-import { errorsOf, next, optionsFor, reached, told } from '../support.js'
-import { page, rulesOf } from './acl-page.js'
+import { errorsOf, optionsFor, reached, told } from '../support.js'
+import { rulesOf } from './acl-page.js'
 
 let cluster: LocalCluster
 let isRedis6: boolean
 
 beforeAll(async () => {
-  cluster = await startLocal({ replicas: 2, sentinels: 1 })
+  cluster = await startLocal({ replicas: 2, sentinels: 1, config: { 'notify-keyspace-events': 'K$' } })
   isRedis6 = String(await cluster.command(cluster.master, 'INFO', 'server')).includes('redis_version:6.')
-  for (const node of cluster.nodes)
-    await cluster.command(node, 'ACL', 'SETUSER', 'program', ...rulesOf(isRedis6 ? 'program-6.2' : 'program'))
+  // Redis 6.2 permits only the patterns that the rules name.
+  const rules = rulesOf('program', isRedis6 ? 'redis program &news.* &__keyspace@1__:*' : '')
+  for (const node of cluster.nodes) await cluster.command(node, 'ACL', 'SETUSER', 'program', ...rules)
+  for (const sentinel of cluster.sentinels)
+    await cluster.command(sentinel, 'ACL', 'SETUSER', 'listener', ...rulesOf('listener'))
 })
 afterAll(() => cluster?.close())
 
 const optionsWith = (more: Options = {}): Options =>
-  optionsFor(cluster, { username: 'program', password: 'secret', connectionName: 'shop', ...more })
+  optionsFor(cluster, {
+    username: 'program',
+    password: 'secret',
+    sentinelUsername: 'listener',
+    sentinelPassword: 'secret',
+    connectionName: 'shop',
+    ...more,
+  })
 
 const refusals = async (): Promise<string[]> => {
-  const logs = await Promise.all(cluster.nodes.map((node) => cluster.command(node, 'ACL', 'LOG')))
-  const objects = (logs as string[][][]).flat().map((entry) => entry[entry.indexOf('object') + 1] as string)
-  // Redis 6.2 counts ioredis' CLIENT SETINFO as refused. There, `durable` also asks ACL GETUSER whether the user is unrestricted.
-  return objects.filter((object) => !(isRedis6 && ['client', 'acl'].includes(object)))
+  const logs = await Promise.all(
+    [...cluster.nodes, ...cluster.sentinels].map((server) => cluster.command(server, 'ACL', 'LOG')),
+  )
+  // On Redis 6.2, `durable` asks ACL GETUSER whether the user is unrestricted.
+  return logs.flatMap(deniedObjects).filter((object) => !(isRedis6 && object === 'acl'))
 }
 
-it('the documented application user can use every feature, also through a failover', async () => {
+it('the shipped application users can use every feature, also through a failover', async () => {
   const warnings: Error[] = []
   process.on('warning', (warning) => warnings.push(warning))
   await using plain = new Redis(optionsWith({ db: 1, failover: { journal: true } }))
   await using durable = new Redis(optionsWith({ durable: true }))
   await using cached = new Redis(optionsWith({ cache: true }))
   await using subscriber = new Redis(optionsWith())
+  await using matcher = new Redis(optionsWith())
+  await using notified = new Redis(optionsWith())
+  await using sharded = new Redis(optionsWith())
   await using pool = createPool(optionsWith())
-  const clients = [plain, durable, cached, subscriber]
+  const clients = [plain, durable, cached, subscriber, matcher, notified, sharded]
   const errors = clients.map(errorsOf)
   await Promise.all(clients.map((redis) => reached(redis, 'ready')))
   await subscriber.subscribe('news')
+  await matcher.psubscribe('news.*')
+  await notified.psubscribe('__keyspace@1__:*')
+  if (!isRedis6) await sharded.ssubscribe('shard')
   const sha = await plain.script('LOAD', "return redis.call('incr', KEYS[1])")
   const scripts = { peek: { numberOfKeys: 1, lua: "return redis.call('get', KEYS[1])", readOnly: true } }
   await using reader = new Redis(optionsWith({ readFrom: 'replicaPreferred', scripts })) as Redis & {
     peek(key: string): Promise<unknown>
   }
 
-  const useEverything = async (round: number) => {
-    const heard = next(subscriber, 'message')
-    await until(async () => (await plain.publish('news', 'a')) > 0 || undefined, {
-      timeoutMs: 5000,
-      what: 'a subscriber',
+  /** Repeats the action until the client emits the event, because a subscriber may still be moving to the master. */
+  const hears = async (redis: Redis, event: string, action: () => Promise<unknown>) => {
+    let isHeard = false
+    redis.once(event, () => {
+      isHeard = true
     })
-    await heard
+    await until(() => action().then(() => isHeard || undefined), { timeoutMs: 5000, what: `a ${event}` })
+  }
+
+  const useEverything = async (round: number) => {
+    await hears(subscriber, 'message', () => plain.publish('news', 'a'))
+    await hears(matcher, 'pmessage', () => plain.publish('news.sport', 'a'))
+    await hears(notified, 'pmessage', () => plain.set('watched', round))
+    if (!isRedis6) await hears(sharded, 'smessage', () => plain.spublish('shard', 'a'))
+    expect(await durable.eval("return #redis.call('time')", 0)).toBe(2)
     expect(await plain.evalsha(String(sha), 1, 'script')).toBe(round)
     expect(await plain.durable({ replicas: 1, timeoutMs: 20_000 }).incr('method')).toBe(round)
     await durable.watch('n')
@@ -99,18 +125,17 @@ it.each([
   await expect(redis.call(name, ...args)).rejects.toThrow(/NOPERM|unknown command|ACL failure|can't run this command/)
 })
 
-it('a user with a marker prefix of its own keeps its replies from other users', async () => {
-  await cluster.command(cluster.master, 'ACL', 'SETUSER', 'billing', ...rulesOf('billing'))
+it('a declared user writes durably, and cannot read the replies of another user', async () => {
+  const rules = rulesOf('billing', 'redis billing ~billing:*')
+  await cluster.command(cluster.master, 'ACL', 'SETUSER', 'billing', ...rules)
   await using billing = new Redis(
-    optionsWith({ username: 'billing', durable: true, marker: { prefix: 'billing:once:' } }),
+    optionsWith({ username: 'billing', durable: true, marker: { prefix: 'switchmaster:once:billing:' } }),
   )
   await using other = new Redis(optionsWith({ durable: true }))
   await Promise.all([billing.set('billing:code', 'a'), other.set('code', 'b')])
-  const [marker = ''] = (await cluster.command(cluster.master, 'KEYS', 'switchmaster:once:*')) as string[]
+  const markers = (await cluster.command(cluster.master, 'KEYS', 'switchmaster:once:*')) as string[]
+  const foreign = markers.filter((marker) => !marker.startsWith('switchmaster:once:billing:'))
   expect(await billing.getdel('billing:code')).toBe('a')
-  await expect(billing.zrange(marker, 0, -1)).rejects.toThrow(/NOPERM/)
-})
-
-it('the line for redis.conf defines the same user', () => {
-  expect(/^user shop on #HASH (.*)$/m.exec(page)?.[1]?.split(' ')).toEqual(rulesOf('program').slice(2))
+  expect(foreign).not.toEqual([])
+  for (const marker of foreign) await expect(billing.zrange(marker, 0, -1)).rejects.toThrow(/NOPERM/)
 })

@@ -50,7 +50,7 @@ const refusals = async (): Promise<string[]> => {
   return (logs as string[][][]).flat().map((entry) => entry[entry.indexOf('object') + 1] as string)
 }
 
-it('the rights that the page lists are enough', async () => {
+it('the rights of program and listener are enough', async () => {
   await using redis = as('listener')
   const errors = errorsOf(redis)
   expect(await redis.durable({ replicas: 1, timeoutMs: 5000 }).set('key', '1')).toBe('OK')
@@ -116,7 +116,7 @@ it.each(rightsWithout('refused'))('without %s a switchover is refused', async (r
   expect(codeOf(await rejection(redis.switchover({ to })))).toBe('SWITCHOVER_REFUSED')
 })
 
-it('a switchover is refused nothing with the rights that the page lists for it', async () => {
+it('a switchover is refused nothing as operator and conductor', async () => {
   await cluster.waitHealthy({ hurry: true })
   await refusals()
   await using redis = as('conductor', { username: 'operator', lazyConnect: true })

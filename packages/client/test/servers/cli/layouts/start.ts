@@ -1,5 +1,4 @@
 import { until } from '../../../../../e2e/src/base/wait.js'
-import { findRedisServer, isRedis6 } from '../../../../../e2e/src/clusters/local/binary.js'
 import type { ServerProcess } from '../../../../../e2e/src/clusters/local/server-process.js'
 import { rulesOf } from '../../credentials/acl-page.js'
 import { formatAddress, MASTER_NAME, type Servers, START_TIMEOUT_MS } from '../servers.js'
@@ -29,7 +28,7 @@ const nodeConfig = ({ auth }: Layout, { config }: NodePlan, source: ServerProces
     ...(auth === 'none' ? [] : [`requirepass ${PASSWORD}`, `masterauth ${PASSWORD}`]),
     ...(auth === 'acl'
       ? [
-          `user app ${rulesOf(isRedis6(findRedisServer(undefined, process.env)) ? 'program-6.2' : 'program').join(' ')}`,
+          `user app ${rulesOf('program').join(' ')}`,
           `user sentinel on >${PASSWORD} ${SENTINEL_RULES}`,
           `user replication on >${PASSWORD} ${REPLICATION_RULES}`,
           'masteruser replication',

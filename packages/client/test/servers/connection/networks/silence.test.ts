@@ -10,14 +10,13 @@ import { connectionsOf, errorsOf, next, optionsFor } from '../../support.js'
 const timing = { heartbeatIntervalMs: 100, silenceTimeoutMs: 600 }
 const USERS: Record<string, Options> = {
   'with CLIENT LIST': {},
-  'without CLIENT LIST': { username: 'program', password: 'secret' },
+  'without CLIENT LIST': { username: 'shop', password: 'secret' },
 }
 
 let cluster: LocalCluster
 beforeAll(async () => {
   cluster = await startLocal({ replicas: 1, sentinels: 1, downAfterMs: 60_000 })
-  const setUser = (user: string) => cluster.command(cluster.master, 'ACL', 'SETUSER', 'program', ...rulesOf(user))
-  await setUser('program').catch(() => setUser('program-6.2'))
+  await cluster.command(cluster.master, 'ACL', 'SETUSER', 'shop', ...rulesOf('shop', 'redis shop ~* CHANNELS'))
 })
 afterAll(() => cluster?.close())
 

@@ -3,6 +3,7 @@ import type { LocalCluster } from '../../../clusters/local/cluster.js'
 import type { Resolver } from '../../../clusters/local/network/resolver.js'
 import { resolveLocalOptions } from '../../../clusters/local/options.js'
 import { startWithSettings } from '../../../clusters/local/start.js'
+import { applicationUsers } from '../../../clusters/local/users.js'
 import type { ClusterSettings } from '../../../recording/format.js'
 import { NETWORKS } from '../networks.js'
 import { CATALOG_KEYS, databaseOf, ROLES } from '../record.js'
@@ -16,22 +17,6 @@ export const CLUSTER: ClusterSettings = {
   persists: true,
 }
 
-/** The application's users, with the rules that the page on ACL permissions gives. */
-export const APP_USERS: Readonly<Record<string, string>> = {
-  REDIS_USERNAME: 'program',
-  REDIS_PASSWORD: 'program-secret',
-  REDIS_SENTINEL_USERNAME: 'listener',
-  REDIS_SENTINEL_PASSWORD: 'listener-secret',
-}
-
-const PROGRAM =
-  'program on >program-secret ~* &* -@all +@read +@write +@connection +@transaction +@pubsub +@scripting -@dangerous ' +
-  '-script -function +script|load +script|exists +role +info +command +wait'
-
-const LISTENER =
-  'listener on >listener-secret -@all &* +auth +hello +ping +subscribe +sentinel|myid ' +
-  '+sentinel|get-master-addr-by-name +sentinel|master +sentinel|sentinels +sentinel|replicas'
-
 /** The harness turns these two off, and here they have Redis' own defaults again. */
 const REDIS_DEFAULTS = { save: '3600 1 300 100 60 10000', 'repl-diskless-sync-delay': '5' }
 
@@ -43,16 +28,15 @@ const BATCH_KEYS = 100
 /** Starts the servers with host names, TLS and passwords. */
 export const startCluster = (redisServer: string, resolver: Resolver, hooks: boolean): Promise<LocalCluster> => {
   const { persists: _, ...settings } = CLUSTER
+  const users = applicationUsers({ redisServer })
   const options = {
     ...settings,
+    ...users,
     redisServer,
     hooks,
     network: 'proxied',
     tls: true,
-    password: 'admin-secret',
-    sentinelPassword: 'sentinel-secret',
-    config: { ...REDIS_DEFAULTS, appendonly: 'yes', 'min-replicas-to-write': '1', user: PROGRAM },
-    sentinelConfig: { user: LISTENER },
+    config: { ...REDIS_DEFAULTS, appendonly: 'yes', 'min-replicas-to-write': '1', ...users.config },
   } as const
   return startWithSettings({ ...resolveLocalOptions(options, process.env), resolver })
 }

@@ -1,6 +1,7 @@
 import { join } from 'node:path'
 import { HarnessError } from '../../../base/errors.js'
 import { Resolver } from '../../../clusters/local/network/resolver.js'
+import { APPLICATION_ENV } from '../../../clusters/local/users.js'
 import { waitForRecovery, waitUntilInSync } from '../../../faults/recovery.js'
 import { EvidenceLog, saveServerLogs } from '../../../recording/evidence-log.js'
 import { sampleNodes } from '../../../recording/sampler.js'
@@ -11,7 +12,7 @@ import type { FieldOptions } from '../options.js'
 import { type EventName, eventAt } from '../plan.js'
 import { type FieldEvidence, hasDurable, ROLES, type Role, type Round } from '../record.js'
 import { AppProcess } from './app-process.js'
-import { APP_USERS, loadData, shapeServerLinks, startCluster } from './cluster.js'
+import { loadData, shapeServerLinks, startCluster } from './cluster.js'
 import type { FieldContext } from './context.js'
 import { prepareFolder, saveContents, writeJson } from './folder.js'
 import { runRound, runStart } from './rounds.js'
@@ -89,7 +90,7 @@ export const runFieldTest = async (
   log.follow(cluster.events)
   const ended = new AbortController()
   const sampling = sampleNodes(cluster, (sample) => log.add(sample), ended.signal)
-  const env = { ...place.childEnv, ...resolver.clientEnv, ...APP_USERS, REDIS_SENTINELS: cluster.sentinelList }
+  const env = { ...place.childEnv, ...resolver.clientEnv, ...APPLICATION_ENV, REDIS_SENTINELS: cluster.sentinelList }
   const { cacheTimeoutMs } = network
   const apps = byRole((role) => new AppProcess({ role, folder: join(report, role), options, cacheTimeoutMs }, env))
   try {
