@@ -52,7 +52,20 @@ let unmetConditions = 0
 while (neighbours.length > 0) {
   const together = neighbours.splice(0, groupSize)
   for (const fault of selectedFaults) {
-    const { figures, promotionMs } = await round({ neighbours: together, fault, times, clients, durable, hooks })
+    const { figures, promotionMs, denied } = await round({
+      neighbours: together,
+      fault,
+      times,
+      clients,
+      durable,
+      hooks,
+    })
+    if (denied.length > 0) {
+      console.error(
+        `${together.map(({ title }) => title).join(', ')}, ${fault}: the servers denied ${denied.join(', ')}`,
+      )
+      process.exitCode = 1
+    }
     for (const [i, { title }] of together.entries()) {
       console.log(`| ${title} | ${fault} | ${figures[i].map(show).join(' | ')} |`)
       const plain = figures[i][clients.indexOf('ioredis')]

@@ -6,20 +6,20 @@ import { serveRpc } from '../packages/e2e/dist/processes/rpc-server.js'
 
 /** A program as people write it, with one neighbour and one client. An unhandled rejection ends it, as it would theirs. */
 
-const { name, library, program, client, sentinels, durable } = JSON.parse(process.argv[2])
+const { name, library, program, client, sentinels, login, durable } = JSON.parse(process.argv[2])
 
 // With `register` and with `ioredis` the program is the same, and knows nothing of Switchmaster. Only NODE_OPTIONS differs.
 const isUnmodified = client !== '@switchmaster/client'
 const { Redis } = await import(isUnmodified ? 'ioredis' : client)
 
 /** What an unmodified program passes to a library that can make its own connections. */
-const options = isUnmodified ? { sentinels, name: 'mymaster' } : undefined
+const options = isUnmodified ? { sentinels, name: 'mymaster', ...login } : undefined
 
 /** `durable` needs `resend: 'once'`, so it overrides a program's own choice. `register` gets it from the environment. */
 const durability = durable && !isUnmodified ? { durable, resend: 'once' } : {}
 
 const connect = (more = {}) => {
-  const redis = new Redis({ sentinels, name: 'mymaster', ...more, ...durability })
+  const redis = new Redis({ sentinels, name: 'mymaster', ...login, ...more, ...durability })
   redis.on('error', () => {})
   return redis
 }

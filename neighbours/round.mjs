@@ -1,6 +1,14 @@
 import { Redis } from '@switchmaster/client'
 import { startLocal } from '../packages/e2e/dist/index.js'
-import { causeFailover, killMaster, plannedFailover, RpcProcess } from '../packages/e2e/dist/internal.js'
+import {
+  APPLICATION_ENV,
+  applicationUsers,
+  causeFailover,
+  deniedObjects,
+  killMaster,
+  plannedFailover,
+  RpcProcess,
+} from '../packages/e2e/dist/internal.js'
 
 const PROGRAM = new URL('program.mjs', import.meta.url)
 
@@ -9,10 +17,20 @@ const REGISTER = '--require @switchmaster/client/register'
 /** The recommended value. A split vote delays a failover by twice this, which is six minutes with Redis' default. */
 const FAILOVER_TIMEOUT_MS = 10_000
 
+const USERS = applicationUsers()
+
+const LOGIN = {
+  username: APPLICATION_ENV.REDIS_USERNAME,
+  password: APPLICATION_ENV.REDIS_PASSWORD,
+  sentinelUsername: APPLICATION_ENV.REDIS_SENTINEL_USERNAME,
+  sentinelPassword: APPLICATION_ENV.REDIS_SENTINEL_PASSWORD,
+}
+
 const sentinelsOf = (cluster) => cluster.sentinels.map(({ host, port }) => ({ host, port }))
 
 async function switchover(cluster) {
-  const redis = new Redis({ sentinels: sentinelsOf(cluster), name: cluster.masterName })
+  const { password, sentinelPassword } = USERS
+  const redis = new Redis({ sentinels: sentinelsOf(cluster), name: cluster.masterName, password, sentinelPassword })
   try {
     await redis.switchover({ timeoutMs: 30_000 })
   } finally {
@@ -41,18 +59,32 @@ async function failOver(cluster, fault, hurry) {
   return promotionMs
 }
 
+/** What the servers have denied to the programs. A library can swallow such an error, so the figures may not show it. */
+async function deniedIn(cluster) {
+  const logs = await Promise.all(
+    [...cluster.nodes, ...cluster.sentinels].map((server) => cluster.command(server, 'ACL', 'LOG', 128)),
+  )
+  return [...new Set(logs.flatMap(deniedObjects))]
+}
+
 /**
  * Takes neighbours with each of the clients, side by side on one cluster, through a fault as many times as asked for.
- * Returns the figures of each neighbour, by client, and the longest time without a new master.
+ * Returns the figures of each neighbour, by client, the longest time without a new master, and what the servers denied.
  */
 export async function round({ neighbours, fault, times, clients, durable, hooks }) {
   // The hook's pause is shorter than down-after, so it gets the recommended value.
   const servers =
     hooks || fault === 'failover with the hook' ? { hooks: true, downAfterMs: 2500 } : { downAfterMs: 1500 }
-  const cluster = await startLocal({ replicas: 2, sentinels: 3, failoverTimeoutMs: FAILOVER_TIMEOUT_MS, ...servers })
+  const cluster = await startLocal({
+    replicas: 2,
+    sentinels: 3,
+    failoverTimeoutMs: FAILOVER_TIMEOUT_MS,
+    ...USERS,
+    ...servers,
+  })
   const sentinels = sentinelsOf(cluster)
   const programs = neighbours.map((neighbour) =>
-    clients.map((client) => startProgram({ ...neighbour, client, sentinels, durable })),
+    clients.map((client) => startProgram({ ...neighbour, client, sentinels, login: LOGIN, durable })),
   )
   const all = programs.flat()
   // Between faults, or where no other client is to lose what Sentinel's own pace costs it, nobody has to wait for it.
@@ -63,7 +95,7 @@ export async function round({ neighbours, fault, times, clients, durable, hooks 
     let promotionMs = 0
     for (let i = 0; i < times; i++) promotionMs = Math.max(promotionMs, await failOver(cluster, fault, hurry))
     const figures = await Promise.all(programs.map((pair) => Promise.all(pair.map(stopProgram))))
-    return { figures, promotionMs }
+    return { figures, promotionMs, denied: await deniedIn(cluster) }
   } finally {
     for (const child of all) child.kill()
     await cluster.close()

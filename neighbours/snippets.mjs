@@ -3,6 +3,7 @@ import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import { startLocal } from '../packages/e2e/dist/index.js'
+import { APPLICATION_ENV, applicationUsers } from '../packages/e2e/dist/internal.js'
 
 const page = new URL('../docs/recipes.md', import.meta.url)
 const folder = new URL('.snippets/', import.meta.url)
@@ -11,8 +12,8 @@ const folder = new URL('.snippets/', import.meta.url)
 export async function trySnippets() {
   const programs = [...readFileSync(page, 'utf8').matchAll(/^#+ ([^\n]*)\n(?:(?!^#).)*?```js\n(.*?)```/gms)]
   mkdirSync(folder, { recursive: true })
-  const cluster = await startLocal({ replicas: 1, sentinels: 1 })
-  const env = { ...process.env, ...cluster.env }
+  const cluster = await startLocal({ replicas: 1, sentinels: 1, ...applicationUsers() })
+  const env = { ...process.env, ...cluster.env, ...APPLICATION_ENV }
   let work = programs.length > 0
   try {
     for (const [, title, code] of programs) {
