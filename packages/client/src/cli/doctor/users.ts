@@ -3,11 +3,14 @@ import { rulesAllow } from './permissions.js'
 
 const isPermission = (word: string): boolean => /^[~%&+(-]|^(?:alldbs|db=)/.test(word)
 
+/** Such a selector gives no access to data. The user `program` has one for PSUBSCRIBE. */
+const SELECTOR_WITHOUT_KEYS = / \([^~]*?\)(?= \(|$)/g
+
 /** Reads the reply to ACL LIST, which has lines such as `user app on #5e88 ~app:* -@all +@read`. */
 export const parseUsers = (reply: unknown): ReadonlyMap<string, User> | undefined => {
   if (!Array.isArray(reply)) return undefined
   const users = reply.map((line): [string, User] => {
-    const [, name = '', ...words] = String(line).split(' ')
+    const [, name = '', ...words] = String(line).replace(SELECTOR_WITHOUT_KEYS, '').split(' ')
     const passwords = words.includes('nopass') ? undefined : words.filter((word) => word.startsWith('#'))
     return [name, { isEnabled: words.includes('on'), passwords, rules: words.filter(isPermission) }]
   })
