@@ -282,7 +282,7 @@ metrics:
     # The image of the exporter.
     repository: oliver006/redis_exporter
     # A tag with a version, so that all pods run the same one. Quote it.
-    tag: v1.69.0
+    tag: v1.99.0
     # Pins the image by digest (sha256:...).
     digest: ""
     # Always, IfNotPresent or Never.
@@ -296,7 +296,7 @@ metrics:
       memory: 32Mi
     limits:
       memory: 64Mi
-  # More environment variables for the exporter. (tpl)
+  # More environment variables for the exporter. They replace the chart's own of the same name. (tpl)
   extraEnvVars: []
   serviceMonitor:
     # Creates a ServiceMonitor for the Prometheus Operator. Needs metrics.enabled.

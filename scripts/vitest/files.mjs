@@ -32,7 +32,10 @@ export const local = ['packages/*/test/{local,servers}/**/*.test.ts']
 export const versions = ['packages/*/test/servers/versions/*.test.ts']
 
 /** These repeat files of `paired` on the other versions, and run only with ROUNDS=all. */
-export const versionsAtNight = [`${CLIENT}/versions/{once-mixed-traffic,silence}.test.ts`]
+export const versionsAtNight = [
+  `${CLIENT}/versions/{once-mixed-traffic,silence}.test.ts`,
+  `${MANIFESTS}/versions/exporter.test.ts`,
+]
 
 /** The operator's differential test. It is part of `local`, and with ROUNDS=all it also runs on each server version. */
 export const operatorTasks = [`${MANIFESTS}/differential/*.test.ts`]

@@ -517,7 +517,7 @@ values:
   metrics.image.repository:
     default: oliver006/redis_exporter
   metrics.image.tag:
-    default: v1.69.0
+    default: v1.99.0
     form:
       pattern: ^$|[0-9]
       otherwise: pods could run different versions under this tag; use one with a version, like 8.0
@@ -2428,6 +2428,7 @@ reserved:
       - /scripts
       - /config
       - /auth
+      - /run/exporter
       - /tls
     extraEnvVars:
       - POD_NAME
@@ -2465,6 +2466,7 @@ reserved:
       - /scripts
       - /config
       - /auth
+      - /run/exporter
       - /tls
     extraEnvVars:
       - POD_NAME

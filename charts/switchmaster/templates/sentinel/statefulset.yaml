@@ -105,8 +105,30 @@ spec:
           image: {{ include "switchmaster.image" (list . .Values.metrics.image) | quote }}
           imagePullPolicy: {{ .Values.metrics.image.pullPolicy }}
           env:
-            - { name: REDIS_ADDR, value: "redis://127.0.0.1:26379" }
-            - { name: REDIS_PASSWORD_FILE, value: /run/exporter/passwords.json }
+            {{- with include "switchmaster.exporterVariable" (list . `{ name: REDIS_ADDR, value: "redis://127.0.0.1:26379" }`) | fromJsonArray }}
+            {{- toYaml . | nindent 12 }}
+            {{- end }}
+            {{- with include "switchmaster.exporterVariable" (list . `{ name: REDIS_USER, value: "exporter" }`) | fromJsonArray }}
+            {{- toYaml . | nindent 12 }}
+            {{- end }}
+            {{- with include "switchmaster.exporterVariable" (list . `{ name: REDIS_PASSWORD_FILE, value: "/run/exporter/passwords.json" }`) | fromJsonArray }}
+            {{- toYaml . | nindent 12 }}
+            {{- end }}
+            {{- with include "switchmaster.exporterVariable" (list . `{ name: REDIS_EXPORTER_DISABLE_SCRAPE_ENDPOINT, value: "true" }`) | fromJsonArray }}
+            {{- toYaml . | nindent 12 }}
+            {{- end }}
+            {{- with include "switchmaster.exporterVariable" (list . `{ name: REDIS_EXPORTER_CONFIG_COMMAND, value: "-" }`) | fromJsonArray }}
+            {{- toYaml . | nindent 12 }}
+            {{- end }}
+            {{- with include "switchmaster.exporterVariable" (list . `{ name: REDIS_EXPORTER_EXCLUDE_SLOWLOG_METRICS, value: "true" }`) | fromJsonArray }}
+            {{- toYaml . | nindent 12 }}
+            {{- end }}
+            {{- with include "switchmaster.exporterVariable" (list . `{ name: REDIS_EXPORTER_EXCLUDE_COMMANDLOG_METRICS, value: "true" }`) | fromJsonArray }}
+            {{- toYaml . | nindent 12 }}
+            {{- end }}
+            {{- with include "switchmaster.exporterVariable" (list . `{ name: REDIS_EXPORTER_EXCLUDE_LATENCY_HISTOGRAM_METRICS, value: "true" }`) | fromJsonArray }}
+            {{- toYaml . | nindent 12 }}
+            {{- end }}
             {{- with .Values.metrics.extraEnvVars }}
             {{- toYaml . | nindent 12 }}
             {{- end }}
@@ -182,8 +204,19 @@ spec:
           volumeMounts:
             {{- if .Values.tls.enabled }}
             - { name: tls, mountPath: /tls, readOnly: true }
+            - name: switchmaster-hosts
+              mountPath: {{ contains "\"mountPath\":\"/etc/hosts\"" (toJson .Values.sentinel.extraVolumeMounts) | ternary "/unused-hosts" "/etc/hosts" }}
+              subPath: hosts
             {{- end }}
-            {{- if or .Values.useHostnames .Values.tls.enabled }}
+            {{- if and (or .Values.useHostnames .Values.tls.enabled) (not .Values.tls.enabled) (not .Values.metrics.enabled) }}
+            - name: switchmaster-hosts
+              mountPath: {{ contains "\"mountPath\":\"/etc/hosts\"" (toJson .Values.sentinel.extraVolumeMounts) | ternary "/unused-hosts" "/etc/hosts" }}
+              subPath: hosts
+            {{- end }}
+            {{- if .Values.metrics.enabled }}
+            - { name: exporter, mountPath: /run/exporter, readOnly: true }
+            {{- end }}
+            {{- if and (or .Values.useHostnames .Values.tls.enabled) (not .Values.tls.enabled) .Values.metrics.enabled }}
             - name: switchmaster-hosts
               mountPath: {{ contains "\"mountPath\":\"/etc/hosts\"" (toJson .Values.sentinel.extraVolumeMounts) | ternary "/unused-hosts" "/etc/hosts" }}
               subPath: hosts
@@ -205,9 +238,33 @@ spec:
           image: {{ include "switchmaster.image" (list . .Values.metrics.image) | quote }}
           imagePullPolicy: {{ .Values.metrics.image.pullPolicy }}
           env:
-            - { name: REDIS_ADDR, value: "rediss://127.0.0.1:26379" }
-            - { name: REDIS_EXPORTER_SKIP_TLS_VERIFICATION, value: "true" }
-            - { name: REDIS_PASSWORD_FILE, value: /run/exporter/passwords.json }
+            {{- with include "switchmaster.exporterVariable" (list . `{ name: REDIS_ADDR, value: "rediss://127.0.0.1:26379" }`) | fromJsonArray }}
+            {{- toYaml . | nindent 12 }}
+            {{- end }}
+            {{- with include "switchmaster.exporterVariable" (list . `{ name: REDIS_EXPORTER_SKIP_TLS_VERIFICATION, value: "true" }`) | fromJsonArray }}
+            {{- toYaml . | nindent 12 }}
+            {{- end }}
+            {{- with include "switchmaster.exporterVariable" (list . `{ name: REDIS_USER, value: "exporter" }`) | fromJsonArray }}
+            {{- toYaml . | nindent 12 }}
+            {{- end }}
+            {{- with include "switchmaster.exporterVariable" (list . `{ name: REDIS_PASSWORD_FILE, value: "/run/exporter/passwords.json" }`) | fromJsonArray }}
+            {{- toYaml . | nindent 12 }}
+            {{- end }}
+            {{- with include "switchmaster.exporterVariable" (list . `{ name: REDIS_EXPORTER_DISABLE_SCRAPE_ENDPOINT, value: "true" }`) | fromJsonArray }}
+            {{- toYaml . | nindent 12 }}
+            {{- end }}
+            {{- with include "switchmaster.exporterVariable" (list . `{ name: REDIS_EXPORTER_CONFIG_COMMAND, value: "-" }`) | fromJsonArray }}
+            {{- toYaml . | nindent 12 }}
+            {{- end }}
+            {{- with include "switchmaster.exporterVariable" (list . `{ name: REDIS_EXPORTER_EXCLUDE_SLOWLOG_METRICS, value: "true" }`) | fromJsonArray }}
+            {{- toYaml . | nindent 12 }}
+            {{- end }}
+            {{- with include "switchmaster.exporterVariable" (list . `{ name: REDIS_EXPORTER_EXCLUDE_COMMANDLOG_METRICS, value: "true" }`) | fromJsonArray }}
+            {{- toYaml . | nindent 12 }}
+            {{- end }}
+            {{- with include "switchmaster.exporterVariable" (list . `{ name: REDIS_EXPORTER_EXCLUDE_LATENCY_HISTOGRAM_METRICS, value: "true" }`) | fromJsonArray }}
+            {{- toYaml . | nindent 12 }}
+            {{- end }}
             {{- with .Values.metrics.extraEnvVars }}
             {{- toYaml . | nindent 12 }}
             {{- end }}
@@ -304,8 +361,7 @@ spec:
           volumeMounts:
             - { name: exporter, mountPath: /run/exporter }
             - { name: scripts, mountPath: /scripts, readOnly: true }
-            - { name: auth, mountPath: /auth, readOnly: true }
-          command: [ sh, /scripts/exporter-password.sh, sentinel-password, "127.0.0.1:26379" ]
+          command: [ sh, /scripts/exporter-password.sh, "127.0.0.1:26379" ]
         {{- end }}
         - name: switchmaster-hosts
           image: {{ include "switchmaster.image" (list . .Values.image) | quote }}
@@ -334,8 +390,7 @@ spec:
           volumeMounts:
             - { name: exporter, mountPath: /run/exporter }
             - { name: scripts, mountPath: /scripts, readOnly: true }
-            - { name: auth, mountPath: /auth, readOnly: true }
-          command: [ sh, /scripts/exporter-password.sh, sentinel-password, "127.0.0.1:26379" ]
+          command: [ sh, /scripts/exporter-password.sh, "127.0.0.1:26379" ]
         {{- end }}
         {{- with .Values.sentinel.initContainers }}
         {{- toYaml . | nindent 8 }}
@@ -355,8 +410,7 @@ spec:
           volumeMounts:
             - { name: exporter, mountPath: /run/exporter }
             - { name: scripts, mountPath: /scripts, readOnly: true }
-            - { name: auth, mountPath: /auth, readOnly: true }
-          command: [ sh, /scripts/exporter-password.sh, sentinel-password, "127.0.0.1:26379" ]
+          command: [ sh, /scripts/exporter-password.sh, "127.0.0.1:26379" ]
         {{- with .Values.sentinel.initContainers }}
         {{- toYaml . | nindent 8 }}
         {{- end }}

@@ -64,6 +64,11 @@
     {{- include "switchmaster.warn" (list $ (printf "%s is bitnami's %s, which this chart is not tested with, and whose own settings, such as REDIS_EXTRA_FLAGS, may have no effect. Prefer %s." $path $image.repository $default)) }}
   {{- end }}
 {{- end }}
+{{- /* `helm upgrade --reuse-values` keeps the tag that was the default of the previous chart. */}}
+{{- $exporter := regexFind `^v?1\.[0-9]+\.[0-9]+` .Values.metrics.image.tag }}
+{{- if and .Values.metrics.enabled $exporter (semverCompare "<1.83.0" ($exporter | default "1.0.0")) }}
+  {{- include "switchmaster.warn" (list . (printf "metrics.image.tag is %s, which cannot turn off /scrape, so whoever reaches the exporter can make it connect to any address. Set the tag to %s." .Values.metrics.image.tag (get .Switchmaster.rules.values "metrics.image.tag").default)) }}
+{{- end }}
 {{- if regexMatch `(^|/)redis:([1-5]|6\.0)($|[-.@])` (include "switchmaster.image" (list . .Values.image)) }}
 - image.tag is {{ quote .Values.image.tag }}: use Redis 6.2 or later
 {{- end }}

@@ -26,6 +26,14 @@ annotations: {{- toYaml . | nindent 2 }}
 {{- merge $own $root.Values.commonAnnotations | toYaml }}
 {{- end }}
 
+{{/* Takes the context and a variable of the exporter as YAML. Prints it in a JSON list, unless metrics.extraEnvVars sets it. */}}
+{{- define "switchmaster.exporterVariable" }}
+{{- $variable := index . 1 | fromYaml }}
+{{- $variables := list $variable }}
+{{- range (index . 0).Values.metrics.extraEnvVars }}{{ if eq .name $variable.name }}{{ $variables = list }}{{ end }}{{ end }}
+{{- toJson $variables }}
+{{- end }}
+
 {{- define "switchmaster.registry" }}
 {{- with .Values.global.imageRegistry }}{{ trimSuffix "/" . }}/{{ end }}
 {{- end }}

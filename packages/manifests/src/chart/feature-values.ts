@@ -137,7 +137,7 @@ const metrics = (exporter: ImageParts): ChartValue[] => [
   },
   {
     path: 'metrics.extraEnvVars',
-    description: 'More environment variables for the exporter.',
+    description: "More environment variables for the exporter. They replace the chart's own of the same name.",
     initially: [],
     allows: { items: { type: 'object', required: ['name'] } },
     templated: true,

@@ -45,6 +45,16 @@ const yieldHostsMount = (mount: JsonObject | undefined, mounts: string): void =>
   if (mount) mount.mountPath = template(`{{ ${isTaken} | ternary "/unused-hosts" "${HOSTS_FILE}" }}`)
 }
 
+/** A variable of the values replaces that of the manifests, because server-side apply refuses two with the same name. */
+const openExporter = (container: JsonObject | undefined): void => {
+  if (!Array.isArray(container?.env)) return
+  container.env = container.env.filter(isObject).map(({ name, value }) => {
+    const variable = `{ name: ${name}, value: ${JSON.stringify(value)} }`
+    return spread(`include "switchmaster.exporterVariable" (list . \`${variable}\`) | fromJsonArray`)
+  })
+  extend(container, 'env', '.Values.metrics.extraEnvVars')
+}
+
 const openServerPod = (spec: JsonObject, container: string, values: string): void => {
   const server = objectAt(spec, `containers/${container}`)
   extend(server, 'env', `${values}.extraEnvVars`)
@@ -54,7 +64,7 @@ const openServerPod = (spec: JsonObject, container: string, values: string): voi
   )
   extend(server, 'volumeMounts', `${values}.extraVolumeMounts`)
   if (server) server.envFrom = optionalYaml(`include "switchmaster.envFrom" ${values}`)
-  extend(objectAt(spec, 'containers/exporter'), 'env', '.Values.metrics.extraEnvVars')
+  openExporter(objectAt(spec, 'containers/exporter'))
   shareResources(objectAt(spec, 'initContainers/switchmaster-hosts'), `${values}.resources`)
   extend(spec, 'containers', `${values}.sidecars`)
   extend(spec, 'initContainers', `${values}.initContainers`)

@@ -25,13 +25,22 @@ spec:
           volumeMounts:
             - { name: exporter, mountPath: /run/exporter }
             - { name: scripts, mountPath: /scripts, readOnly: true }
-            - { name: auth, mountPath: /auth, readOnly: true }
       containers:
         - name: exporter
-          image: oliver006/redis_exporter:v1.69.0
+          image: oliver006/redis_exporter:v1.99.0
           imagePullPolicy: IfNotPresent
+          # Variables and not flags, because an older exporter would refuse to start with a flag that it does not know.
           env:
+            - { name: REDIS_USER, value: exporter }
             - { name: REDIS_PASSWORD_FILE, value: /run/exporter/passwords.json }
+            # /scrape would connect to any address, and read any keys, that a request names.
+            - { name: REDIS_EXPORTER_DISABLE_SCRAPE_ENDPOINT, value: "true" }
+            # The user may not run these commands (scripts/users.txt), so each attempt would go into the ACL LOG.
+            - { name: REDIS_EXPORTER_CONFIG_COMMAND, value: "-" }
+            - { name: REDIS_EXPORTER_EXCLUDE_SLOWLOG_METRICS, value: "true" }
+            - { name: REDIS_EXPORTER_EXCLUDE_COMMANDLOG_METRICS, value: "true" }
+            # Redis 6.2 has no LATENCY HISTOGRAM. Later versions also report percentiles in INFO.
+            - { name: REDIS_EXPORTER_EXCLUDE_LATENCY_HISTOGRAM_METRICS, value: "true" }
           ports: [{ name: metrics, containerPort: 9121 }]
           # No readiness: nobody must be kept from the server because its exporter is ill.
           livenessProbe:

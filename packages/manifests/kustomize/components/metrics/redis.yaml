@@ -9,7 +9,9 @@ spec:
     spec:
       initContainers:
         - name: exporter-password
-          command: [sh, /scripts/exporter-password.sh, password, "127.0.0.1:6379"]
+          command: [sh, /scripts/exporter-password.sh, "127.0.0.1:6379"]
       containers:
         - name: exporter
           env: [{ name: REDIS_ADDR, value: "redis://127.0.0.1:6379" }]
+        - name: redis
+          volumeMounts: [{ name: exporter, mountPath: /run/exporter, readOnly: true }]

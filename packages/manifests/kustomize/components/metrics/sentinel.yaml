@@ -9,7 +9,9 @@ spec:
     spec:
       initContainers:
         - name: exporter-password
-          command: [sh, /scripts/exporter-password.sh, sentinel-password, "127.0.0.1:26379"]
+          command: [sh, /scripts/exporter-password.sh, "127.0.0.1:26379"]
       containers:
         - name: exporter
           env: [{ name: REDIS_ADDR, value: "redis://127.0.0.1:26379" }]
+        - name: sentinel
+          volumeMounts: [{ name: exporter, mountPath: /run/exporter, readOnly: true }]

@@ -1,10 +1,11 @@
-import { cp, mkdtemp, rm } from 'node:fs/promises'
+import { cp, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, inject, onTestFinished, test } from 'vitest'
 import { openApi } from '../../../../e2e/src/clusters/kind/api.js'
 import { openNamespace } from '../../../../e2e/src/clusters/kind/namespace.js'
 import { output } from '../../../../e2e/src/clusters/kind/run-tool.js'
+import { preloadedExporterTag } from '../exporter-image.js'
 import { HELMS, helmIn, plugin, ROOT, WAIT } from './helm.js'
 import { expectNoLoss } from './writes.js'
 
@@ -30,6 +31,12 @@ test.for(HELMS)(
     const shop = join(folder, 'shop')
     await output('git', ['clone', '--quiet', '--shared', ROOT, join(folder, 'clone')])
     await cp(new URL('shop', import.meta.url), shop, { recursive: true })
+    const [values, tag] = [join(shop, 'values.yaml'), await preloadedExporterTag()]
+    if (tag)
+      await writeFile(
+        values,
+        (await readFile(values, 'utf8')).replace(/^ {2}metrics:\n/m, `$&    image: { tag: ${tag} }\n`),
+      )
     await using space = await openNamespace(openApi(kubeconfig), kubeconfig, { name: 'helm-parent' })
     const helm = helmIn(space, program)
     await space.kubectl('create', 'secret', 'generic', 'shop-redis', '--from-literal=redis-password=cache-password')

@@ -3,6 +3,7 @@ import { fileURLToPath } from 'node:url'
 import { expect } from 'vitest'
 import type { KindCluster } from '../../../../e2e/src/kind.js'
 import { test } from '../../../../e2e/test/kind/kind.js'
+import { withPreloadedExporter } from '../exporter-image.js'
 
 const COMPONENT = fileURLToPath(new URL('../../../kustomize/components/metrics/', import.meta.url))
 
@@ -17,7 +18,7 @@ const metricsOf = async (it: KindCluster, podIp: string): Promise<string> => {
 test('metrics: every server has an exporter, and every figure of the alerts and of the dashboard is there', async ({
   start,
 }) => {
-  const cluster = await start({ hint: 'metrics', overlays: ['metrics'] })
+  const cluster = await start({ hint: 'metrics', overlays: ['metrics'], amend: await withPreloadedExporter() })
   const pages = await Promise.all(
     [...cluster.nodes, ...cluster.sentinels].map((node) => metricsOf(cluster, node.podIp ?? '')),
   )

@@ -2,6 +2,7 @@ import { expect } from 'vitest'
 import { masterDeleted } from '../../../../e2e/src/clusters/kind/under-writers.js'
 import type { KindCluster } from '../../../../e2e/src/kind.js'
 import { test } from '../../../../e2e/test/kind/kind.js'
+import { withPreloadedExporter } from '../exporter-image.js'
 import { underWriters } from '../hold/under-writers.js'
 import { enforcePolicies } from './policies/enforce.js'
 
@@ -37,7 +38,7 @@ test('NetworkPolicies that are enforced: the cluster starts and fails over, and 
   timeout: 600_000,
 }, async ({ start }) => {
   const overlays = ['kind', 'metrics', 'haproxy']
-  const cluster = await start({ hint: 'policies', overlays, waitHealthy: false })
+  const cluster = await start({ hint: 'policies', overlays, waitHealthy: false, amend: await withPreloadedExporter() })
   {
     await using _ = await enforcePolicies(cluster.namespace)
     await cluster.waitHealthy({ timeoutMs: 180_000 })

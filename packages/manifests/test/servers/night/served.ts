@@ -14,6 +14,8 @@ export interface Served extends AsyncDisposable {
   readonly address: string
   /** What it answers; an error where that is one. */
   text(path: string): Promise<string>
+  /** What it has written to its standard error. */
+  log(): string
 }
 
 /** Starts a program that listens where `--web.listen-address` says. */
@@ -26,11 +28,16 @@ export const serve = (
   const address = `127.0.0.1:${port}`
   const child = spawn(program, [`--web.listen-address=${address}`, ...args], {
     env: { PATH: process.env.PATH, ...env },
-    stdio: 'ignore',
+    stdio: ['ignore', 'ignore', 'pipe'],
   })
-  const gone = new Promise<void>((resolve) => child.once('exit', () => resolve()))
+  let log = ''
+  child.stderr.on('data', (chunk) => {
+    log += chunk
+  })
+  const gone = new Promise<void>((resolve) => child.once('close', () => resolve()))
   return {
     address,
+    log: () => log,
     async text(path) {
       const answer = await fetch(`http://${address}${path}`)
       const body = await answer.text()
@@ -44,17 +51,15 @@ export const serve = (
   }
 }
 
-/** An exporter for each of these servers, as it runs beside one in a pod. `passwords` names the file that it reads them from. */
+/** An exporter for each of these servers, which have no password. */
 export const startExporters = async <Server extends { readonly host?: string; readonly port: number }>(
   exporter: string,
   servers: readonly Server[],
-  passwords: (server: Server) => string = () => '',
 ): Promise<AsyncDisposable & { readonly served: readonly Served[] }> => {
   const ports = await freePorts('127.0.0.1', servers.length)
   const served = servers.map((server, index) =>
     serve(exporter, ports[index] ?? 0, [], {
       REDIS_ADDR: `redis://${server.host ?? '127.0.0.1'}:${server.port}`,
-      REDIS_PASSWORD_FILE: passwords(server),
     }),
   )
   return {

@@ -1,0 +1,2 @@
+// The exporter's rules and commands differ between server versions.
+import '../night/exporter.test.js'
