@@ -235,6 +235,10 @@ networkPolicy:
   ingressNSMatchLabels: {}
   # Admits client pods with these labels: from the namespaces above, or from all if none is given. (tpl)
   ingressNSPodMatchLabels: {}
+  # Required with externalAccess: its sources as the pods see them, often the nodes, such as [{ipBlock: {cidr: 10.0.0.0/16}}].
+  externalFrom: []
+  # Required with join: the old cluster's servers and their clients. [{podSelector: {}}] admits all pods of this namespace.
+  joinFrom: []
   # More ingress rules for the Redis and sentinel pods. (tpl)
   extraIngress: []
   # More egress rules for the Redis and sentinel pods. (tpl)
@@ -251,7 +255,7 @@ networkPolicy:
 useHostnames: false
 
 externalAccess:
-  # Creates a Service per pod for clients outside Kubernetes, and opens the NetworkPolicies for them.
+  # Creates a Service per pod for clients outside Kubernetes. Needs networkPolicy.externalFrom.
   enabled: false
   # The address that each pod announces, such as {redis-0: "203.0.113.10:6379", sentinel-0: ...}. Set all or none.
   addresses: {}
@@ -262,7 +266,7 @@ externalAccess:
     annotations: {}
     # The class of the load balancers.
     loadBalancerClass: ""
-    # The networks (CIDR) that may connect.
+    # Required for load balancers: the clients', nodes' and pods' networks (CIDR). 0.0.0.0/0 admits everybody.
     loadBalancerSourceRanges: []
 
 haproxy:

@@ -94,6 +94,8 @@ paths:
   - networkPolicy.allowExternalEgress
   - networkPolicy.ingressNSMatchLabels
   - networkPolicy.ingressNSPodMatchLabels
+  - networkPolicy.externalFrom
+  - networkPolicy.joinFrom
   - networkPolicy.extraIngress
   - networkPolicy.extraEgress
   - networkPolicy.metrics.allowExternal
@@ -474,6 +476,10 @@ values:
     default: {}
     templated: true
     map: labels
+  networkPolicy.externalFrom:
+    default: []
+  networkPolicy.joinFrom:
+    default: []
   networkPolicy.extraIngress:
     default: []
     templated: true

@@ -22,5 +22,7 @@ spec:
       {{- include "switchmaster.selectorLabels" (list . "") | nindent 6 }}
     matchExpressions: [ { key: app.kubernetes.io/component, operator: In, values: [ redis, sentinel ] } ]
   policyTypes: [ Ingress ]
-  ingress: [ { ports: [ { port: 6379, protocol: TCP }, { port: 26379, protocol: TCP } ] } ]
+  {{- with include "switchmaster.ingressFrom" .Values.networkPolicy.externalFrom | fromJsonArray }}
+  ingress: {{- toYaml . | nindent 4 }}
+  {{- end }}
 {{- end }}

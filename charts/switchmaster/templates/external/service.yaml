@@ -20,6 +20,9 @@ metadata:
   {{- end }}
 spec:
   type: {{ $.Values.externalAccess.service.type | quote }}
+  {{- with $.Values.externalAccess.service.loadBalancerSourceRanges }}
+  loadBalancerSourceRanges: {{- toYaml . | nindent 4 }}
+  {{- end }}
   publishNotReadyAddresses: true
   selector:
     {{- include "switchmaster.selectorLabels" (list $ "redis") | nindent 4 }}
@@ -27,9 +30,6 @@ spec:
   ports: [ { name: redis, port: 6379, targetPort: redis } ]
   {{- with $.Values.externalAccess.service.loadBalancerClass }}
   loadBalancerClass: {{ quote . }}
-  {{- end }}
-  {{- with $.Values.externalAccess.service.loadBalancerSourceRanges }}
-  loadBalancerSourceRanges: {{- toYaml . | nindent 4 }}
   {{- end }}
 {{- end }}
 {{- range $index := until (int .Values.sentinel.replicaCount) }}
@@ -50,6 +50,9 @@ metadata:
   {{- end }}
 spec:
   type: {{ $.Values.externalAccess.service.type | quote }}
+  {{- with $.Values.externalAccess.service.loadBalancerSourceRanges }}
+  loadBalancerSourceRanges: {{- toYaml . | nindent 4 }}
+  {{- end }}
   publishNotReadyAddresses: true
   selector:
     {{- include "switchmaster.selectorLabels" (list $ "sentinel") | nindent 4 }}
@@ -57,9 +60,6 @@ spec:
   ports: [ { name: sentinel, port: 26379, targetPort: sentinel } ]
   {{- with $.Values.externalAccess.service.loadBalancerClass }}
   loadBalancerClass: {{ quote . }}
-  {{- end }}
-  {{- with $.Values.externalAccess.service.loadBalancerSourceRanges }}
-  loadBalancerSourceRanges: {{- toYaml . | nindent 4 }}
   {{- end }}
 {{- end }}
 {{- end }}

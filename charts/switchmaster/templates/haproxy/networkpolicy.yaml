@@ -28,7 +28,6 @@ spec:
               {{- include "switchmaster.selectorLabels" (list . "") | nindent 14 }}
         - { podSelector: { matchExpressions: [ { key: redis-client, operator: In, values: [ "true" ] } ] } }
       ports: [ { port: 6379, protocol: TCP } ]
-    - { ports: [ { port: 8080, protocol: TCP } ] }
   egress:
     - to:
         - podSelector:

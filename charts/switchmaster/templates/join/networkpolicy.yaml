@@ -22,6 +22,8 @@ spec:
       {{- include "switchmaster.selectorLabels" (list . "") | nindent 6 }}
     matchExpressions: [ { key: app.kubernetes.io/component, operator: In, values: [ redis, sentinel ] } ]
   policyTypes: [ Ingress, Egress ]
-  ingress: [ { ports: [ { port: 6379, protocol: TCP }, { port: 26379, protocol: TCP } ] } ]
+  {{- with include "switchmaster.ingressFrom" .Values.networkPolicy.joinFrom | fromJsonArray }}
+  ingress: {{- toYaml . | nindent 4 }}
+  {{- end }}
   egress: [ { ports: [ { port: 6379, protocol: TCP }, { port: 26379, protocol: TCP } ] } ]
 {{- end }}

@@ -1,6 +1,6 @@
 {{/* Checks that need only the values, and therefore also run under `helm template` and Argo CD. */}}
 {{- define "switchmaster.checkValues" }}
-{{- range $check := list "names" "auth" "image" "features" "redisConf" "quantities" "server" "externalAccess" }}
+{{- range $check := list "names" "auth" "image" "features" "redisConf" "quantities" "server" "externalAccess" "sources" }}
   {{- include (print "switchmaster.check." $check) $ }}
 {{- end }}
 {{- range $group := list "replica" "sentinel" }}{{ include "switchmaster.check.pods" (list $ $group) }}{{ end }}
@@ -172,6 +172,36 @@
 - externalAccess.addresses.{{ $pod }} is {{ quote $address }}: write a host and a port, like 203.0.113.10:6379
     {{- else if and (regexMatch "^[^:]*[^0-9.:][^:]*:[0-9]+$" $address) (not (or $.Values.useHostnames $.Values.tls.enabled)) }}
 - externalAccess.addresses.{{ $pod }} is a DNS name: set useHostnames to true
+    {{- end }}
+  {{- end }}
+{{- end }}
+{{- end }}
+
+{{/* externalAccess and join admit only the sources that the values name. Without any, their clients would be cut off unnoticed. */}}
+{{- define "switchmaster.check.sources" }}
+{{- $policy := .Values.networkPolicy }}
+{{- $access := .Values.externalAccess }}
+{{- if and $access.enabled (eq $access.service.type "LoadBalancer") (not $access.service.loadBalancerSourceRanges) }}
+- externalAccess.service.loadBalancerSourceRanges is empty: list the networks of the clients, the nodes and the pods, or 0.0.0.0/0 for everybody
+{{- end }}
+{{- if and $policy.enabled (not $policy.allowExternal) }}
+  {{- if and $access.enabled (not $policy.externalFrom) }}
+- networkPolicy.externalFrom is empty, so no external client could connect: list the networks of the clients, the nodes and the load balancers, like [{ipBlock: {cidr: 10.0.0.0/16}}], or set networkPolicy.allowExternal to true for everybody
+  {{- end }}
+  {{- if and .Values.join (not $policy.joinFrom) }}
+- networkPolicy.joinFrom is empty, so the cluster in join could not connect: list its servers and their clients, like [{podSelector: {}}] for all pods of this namespace, or set networkPolicy.allowExternal to true for everybody
+  {{- end }}
+{{- end }}
+{{- $networks := dict "externalAccess.service.loadBalancerSourceRanges" $access.service.loadBalancerSourceRanges }}
+{{- range $key := list "externalFrom" "joinFrom" }}
+  {{- $blocks := list }}
+  {{- range get $policy $key }}{{ with .ipBlock }}{{ $blocks = append $blocks .cidr }}{{ end }}{{ end }}
+  {{- $_ := set $networks (print "networkPolicy." $key) $blocks }}
+{{- end }}
+{{- range $path, $blocks := $networks }}
+  {{- range $blocks }}
+    {{- if not (regexMatch `^(([0-9]{1,3}\.){3}[0-9]{1,3}|[0-9a-fA-F]*:[0-9a-fA-F:.]+)/[0-9]{1,3}$` (toString . | trim)) }}
+- {{ $path }} has {{ toJson . }}: write a network with its prefix length, like 203.0.113.0/24 or 203.0.113.7/32
     {{- end }}
   {{- end }}
 {{- end }}

@@ -34,6 +34,12 @@ annotations: {{- toYaml . | nindent 2 }}
 {{- toJson $variables }}
 {{- end }}
 
+{{/* The ingress rules that admit a list of peers to the servers, as JSON. A rule with an empty list would admit everybody. */}}
+{{- define "switchmaster.ingressFrom" }}
+{{- $ports := list (dict "port" 6379 "protocol" "TCP") (dict "port" 26379 "protocol" "TCP") }}
+{{- empty . | ternary (list) (list (dict "from" . "ports" $ports)) | toJson }}
+{{- end }}
+
 {{- define "switchmaster.registry" }}
 {{- with .Values.global.imageRegistry }}{{ trimSuffix "/" . }}/{{ end }}
 {{- end }}

@@ -5,7 +5,7 @@ import type { ChartValue } from './chart-value.js'
 
 /** Values of this chart that bitnami's does not have. Every other value has the same name and meaning in both. */
 export const OWN_VALUES: RegExp =
-  /^(allowUnsafeSettings|awaitSeconds|backup|cache|externalAccess|haproxy|join|persistence|podAntiAffinityPreset|roleLabels|userAssigned)\b|^auth\.(sentinelPassword|existingSecretSentinelPasswordKey)$|^sentinel\.(replicaCount|failoverHook|pod|nodeSelector|tolerations|affinity|topology|priority|scheduler|hostAliases|initContainers|sidecars|pdb)/
+  /^(allowUnsafeSettings|awaitSeconds|backup|cache|externalAccess|haproxy|join|persistence|podAntiAffinityPreset|roleLabels|userAssigned)\b|^networkPolicy\.(externalFrom|joinFrom)$|^auth\.(sentinelPassword|existingSecretSentinelPasswordKey)$|^sentinel\.(replicaCount|failoverHook|pod|nodeSelector|tolerations|affinity|topology|priority|scheduler|hostAliases|initContainers|sidecars|pdb)/
 
 const code = (text: string): string => `\`${text}\``
 

@@ -5,6 +5,22 @@ const OBJECTS = { items: { type: 'object' } }
 const LABELS = { initially: {}, map: 'labels', templated: true } as const
 const DURATION = { pattern: '^([0-9]+(ms|[smhdwy]))*$', otherwise: 'write a duration, like 30s' }
 
+const SELECTOR = {
+  type: 'object',
+  additionalProperties: false,
+  properties: { matchLabels: { additionalProperties: { type: 'string' } }, matchExpressions: { type: 'array' } },
+}
+
+/** The `from` of a NetworkPolicy. Kubernetes would drop a misspelled key, and a selector without it matches every pod. */
+const PEERS = {
+  items: {
+    type: 'object',
+    minProperties: 1,
+    additionalProperties: false,
+    properties: { podSelector: SELECTOR, namespaceSelector: SELECTOR, ipBlock: { type: 'object', required: ['cidr'] } },
+  },
+}
+
 const external = (field: string): string[] =>
   ['redis', 'sentinel'].map((set) => `Service/${set}-0-external/spec/${field}`)
 
@@ -34,6 +50,20 @@ const NETWORK: readonly ChartValue[] = [
     path: 'networkPolicy.ingressNSPodMatchLabels',
     description: 'Admits client pods with these labels: from the namespaces above, or from all if none is given.',
     ...LABELS,
+  },
+  {
+    path: 'networkPolicy.externalFrom',
+    description:
+      'Required with externalAccess: its sources as the pods see them, often the nodes, such as [{ipBlock: {cidr: 10.0.0.0/16}}].',
+    initially: [],
+    allows: PEERS,
+  },
+  {
+    path: 'networkPolicy.joinFrom',
+    description:
+      "Required with join: the old cluster's servers and their clients. [{podSelector: {}}] admits all pods of this namespace.",
+    initially: [],
+    allows: PEERS,
   },
   {
     path: 'networkPolicy.extraIngress',
@@ -72,7 +102,7 @@ const NETWORK: readonly ChartValue[] = [
   },
   {
     path: 'externalAccess.enabled',
-    description: 'Creates a Service per pod for clients outside Kubernetes, and opens the NetworkPolicies for them.',
+    description: 'Creates a Service per pod for clients outside Kubernetes. Needs networkPolicy.externalFrom.',
     initially: false,
   },
   {
@@ -104,7 +134,8 @@ const NETWORK: readonly ChartValue[] = [
   },
   {
     path: 'externalAccess.service.loadBalancerSourceRanges',
-    description: 'The networks (CIDR) that may connect.',
+    description:
+      "Required for load balancers: the clients', nodes' and pods' networks (CIDR). 0.0.0.0/0 admits everybody.",
     at: external('loadBalancerSourceRanges'),
     initially: [],
     allows: { items: { type: 'string' } },

@@ -16,6 +16,9 @@ const POD_INDEX = 'apps.kubernetes.io/pod-index'
 
 const storageClass = (value: string): string => optionalYaml(`include "switchmaster.storageClass" (list . "${value}")`)
 
+const ingressFrom = (value: string): string =>
+  optional(`include "switchmaster.ingressFrom" .Values.networkPolicy.${value} | fromJsonArray`)
+
 /** Places that are computed from several values. A place is the key of an object and a path in it. */
 const COMPUTED: Readonly<Record<string, string>> = {
   'Secret/redis-auth/data/password': template('{{ .Values.auth.password | b64enc | quote }}'),
@@ -29,6 +32,8 @@ const COMPUTED: Readonly<Record<string, string>> = {
   [`ConfigMap/redis-config/data/${inline('external')}`]: spread(
     'include "switchmaster.externalAddresses" . | fromYaml',
   ),
+  'NetworkPolicy/redis-external/spec/ingress': ingressFrom('externalFrom'),
+  'NetworkPolicy/redis-join/spec/ingress': ingressFrom('joinFrom'),
   'StatefulSet/redis/spec/volumeClaimTemplates/data/spec/storageClassName': storageClass('redis'),
   'StatefulSet/sentinel/spec/volumeClaimTemplates/data/spec/storageClassName': storageClass('sentinel'),
   'PersistentVolumeClaim/redis-backup/spec/storageClassName': storageClass('backup'),
@@ -48,7 +53,8 @@ const isHashed = (object: JsonObject): boolean => idOf(object).name.endsWith(`-$
 
 const markFor = ({ path, allows, initially }: ChartValue, before: Json | undefined): string => {
   const value = `.Values.${path}`
-  if (isObject(before) || before === undefined) return (typeof initially === 'string' ? optionalText : optional)(value)
+  if (isObject(before) || Array.isArray(before) || before === undefined)
+    return (typeof initially === 'string' ? optionalText : optional)(value)
   // Helm reads numbers in a values file as floats, and would write 3600000 as 3.6e+06.
   const text = typeof before === 'number' || allows?.type === 'integer' ? `int64 ${value}` : value
   return template(typeof before === 'number' ? `{{ ${text} }}` : `{{ ${text} | quote }}`)

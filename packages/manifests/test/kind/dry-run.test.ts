@@ -94,6 +94,9 @@ test('Kubernetes accepts every switch of the chart, alone and all together', asy
     const needed = [
       some.includes('auth.enabled=false') ? [] : ['auth.password=x'],
       /metrics/.test(some.join()) ? ['metrics.enabled=true'] : [],
+      'externalAccess.service.loadBalancerSourceRanges[0]=203.0.113.0/24',
+      'networkPolicy.externalFrom[0].ipBlock.cidr=203.0.113.0/24',
+      'networkPolicy.joinFrom[0].podSelector.matchLabels.app=old',
     ]
     const values = [...some, ...needed.flat(), 'commonLabels.cost=1234', 'commonAnnotations.legacy=yes'].join()
     const { program = '' } = HELMS[index % HELMS.length] ?? {}

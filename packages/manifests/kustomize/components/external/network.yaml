@@ -9,4 +9,7 @@ spec:
     matchLabels: { app.kubernetes.io/name: switchmaster }
     matchExpressions: [{ key: app.kubernetes.io/component, operator: In, values: [redis, sentinel] }]
   policyTypes: [Ingress]
-  ingress: [{ ports: [{ port: 6379, protocol: TCP }, { port: 26379, protocol: TCP }] }]
+  ingress:
+    # Kubernetes refuses this placeholder. So no port opens, and a running cluster keeps its policy, until a patch names the sources.
+    - from: [{ ipBlock: { cidr: "patch in the allowed sources, see docs/kubernetes.md#external-access" } }]
+      ports: [{ port: 6379, protocol: TCP }, { port: 26379, protocol: TCP }]

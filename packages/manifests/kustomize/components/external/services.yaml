@@ -1,4 +1,5 @@
 # A way to each pod from outside. Its address outlives the pod, as that of the Service inside does.
+# Kubernetes refuses the placeholder in loadBalancerSourceRanges, whereas an empty list would admit everybody.
 apiVersion: v1
 kind: Service
 metadata:
@@ -7,6 +8,7 @@ metadata:
     { app.kubernetes.io/name: switchmaster, app.kubernetes.io/component: redis, switchmaster.dev/external: "true" }
 spec:
   type: LoadBalancer
+  loadBalancerSourceRanges: ["patch in the allowed sources, see docs/kubernetes.md#external-access"]
   publishNotReadyAddresses: true
   selector:
     { app.kubernetes.io/name: switchmaster, app.kubernetes.io/component: redis, apps.kubernetes.io/pod-index: "0" }
@@ -20,6 +22,7 @@ metadata:
     { app.kubernetes.io/name: switchmaster, app.kubernetes.io/component: redis, switchmaster.dev/external: "true" }
 spec:
   type: LoadBalancer
+  loadBalancerSourceRanges: ["patch in the allowed sources, see docs/kubernetes.md#external-access"]
   publishNotReadyAddresses: true
   selector:
     { app.kubernetes.io/name: switchmaster, app.kubernetes.io/component: redis, apps.kubernetes.io/pod-index: "1" }
@@ -33,6 +36,7 @@ metadata:
     { app.kubernetes.io/name: switchmaster, app.kubernetes.io/component: redis, switchmaster.dev/external: "true" }
 spec:
   type: LoadBalancer
+  loadBalancerSourceRanges: ["patch in the allowed sources, see docs/kubernetes.md#external-access"]
   publishNotReadyAddresses: true
   selector:
     { app.kubernetes.io/name: switchmaster, app.kubernetes.io/component: redis, apps.kubernetes.io/pod-index: "2" }
@@ -46,6 +50,7 @@ metadata:
     { app.kubernetes.io/name: switchmaster, app.kubernetes.io/component: sentinel, switchmaster.dev/external: "true" }
 spec:
   type: LoadBalancer
+  loadBalancerSourceRanges: ["patch in the allowed sources, see docs/kubernetes.md#external-access"]
   publishNotReadyAddresses: true
   selector:
     { app.kubernetes.io/name: switchmaster, app.kubernetes.io/component: sentinel, apps.kubernetes.io/pod-index: "0" }
@@ -59,6 +64,7 @@ metadata:
     { app.kubernetes.io/name: switchmaster, app.kubernetes.io/component: sentinel, switchmaster.dev/external: "true" }
 spec:
   type: LoadBalancer
+  loadBalancerSourceRanges: ["patch in the allowed sources, see docs/kubernetes.md#external-access"]
   publishNotReadyAddresses: true
   selector:
     { app.kubernetes.io/name: switchmaster, app.kubernetes.io/component: sentinel, apps.kubernetes.io/pod-index: "1" }
@@ -72,6 +78,7 @@ metadata:
     { app.kubernetes.io/name: switchmaster, app.kubernetes.io/component: sentinel, switchmaster.dev/external: "true" }
 spec:
   type: LoadBalancer
+  loadBalancerSourceRanges: ["patch in the allowed sources, see docs/kubernetes.md#external-access"]
   publishNotReadyAddresses: true
   selector:
     { app.kubernetes.io/name: switchmaster, app.kubernetes.io/component: sentinel, apps.kubernetes.io/pod-index: "2" }

@@ -98,8 +98,6 @@ spec:
         - podSelector: { matchLabels: { app.kubernetes.io/name: switchmaster } }
         - podSelector: { matchLabels: { redis-client: "true" } }
       ports: [{ port: 6379, protocol: TCP }]
-    # The kubelet's probes.
-    - ports: [{ port: 8080, protocol: TCP }]
   egress:
     - to: [{ podSelector: { matchLabels: { app.kubernetes.io/name: switchmaster } } }]
       ports: [{ port: 6379, protocol: TCP }, { port: 26379, protocol: TCP }]

@@ -12,12 +12,25 @@ components: [${kustomize}/components/external, ${kustomize}/components/kind]
 configMapGenerator: [{ name: redis-config, behavior: merge, envs: [external.env] }]
 secretGenerator: [{ name: redis-auth, literals: [password=secret, sentinel-password=secret] }]
 generatorOptions: { disableNameSuffixHash: true }
+patches:
+  - target: { kind: Service, labelSelector: switchmaster.dev/external }
+    patch: '[{ op: replace, path: /spec/loadBalancerSourceRanges, value: [0.0.0.0/0] }]'
+  - target: { kind: NetworkPolicy, name: redis-external }
+    patch: '[{ op: replace, path: /spec/ingress/0/from, value: [{ ipBlock: { cidr: 0.0.0.0/0 } }] }]'
 `
 
 test('external: a program outside of Kubernetes writes, and follows a switchover', async () => {
   const kubeconfig = inject('kubeconfig')
   await using space = await openNamespace(openApi(kubeconfig), kubeconfig, { name: 'external' })
   await inOwnFolder(async (folder, kustomize) => {
+    await writeFile(
+      join(folder, 'kustomization.yaml'),
+      `resources: [${kustomize}/base]\ncomponents: [${kustomize}/components/external]`,
+    )
+    await expect(space.kubectl('apply', '-k', folder, '--dry-run=server')).rejects.toThrow(
+      'patch in the allowed sources',
+    )
+
     // As docs/kubernetes.md tells: the Services first, then everything, which announces where they lead.
     await writeFile(join(folder, 'kustomization.yaml'), kustomization(kustomize))
     await writeFile(join(folder, 'external.env'), '')

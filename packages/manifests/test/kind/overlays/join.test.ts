@@ -30,6 +30,9 @@ const joining = (kustomize: string, service: string): string => `${NAME}
 resources: [${kustomize}/base]
 components: [${kustomize}/components/join, ${kustomize}/components/kind, ${kustomize}/components/no-password]
 configMapGenerator: [{ name: redis-config, behavior: merge, literals: ["join=${service}:26379"] }]
+patches:
+  - target: { kind: NetworkPolicy, name: redis-join }
+    patch: '[{ op: replace, path: /spec/ingress/0/from, value: [{ podSelector: {} }] }]'
 `
 
 /** As `switchmaster switchover --to` does it. */

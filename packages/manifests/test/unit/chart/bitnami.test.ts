@@ -31,7 +31,7 @@ const SAMPLES: Readonly<Record<string, (word: string) => unknown>> = {
   extraVolumeMounts: (word) => [{ name: 'data', mountPath: `/${word}` }],
   'tolerations|Constraints|hostAliases|extraEnvVars|extraVolumes|[iI]nitContainers|sidecars|[pP]ullSecrets|gress|elabelings|rules':
     (word) => [{ name: word }],
-  SourceRanges: (word) => [word],
+  From: (word) => [{ podSelector: { matchLabels: { word } } }],
   '[cC]onfiguration': (word) => `syslog-ident ${word}`,
   'Secret|CM|Key|Filename|Name|name|Override|Class|namespace|repository|registry|masterSet|tag': (word) => word,
 }
@@ -40,9 +40,15 @@ const sampleFor = (path: string, word: string): unknown =>
 
 /** These give way to another value, and are tested with their precedence in values.test.ts. */
 const OVERRIDDEN = /^(nameOverride|secretAnnotations|global\.(storageClass|defaultStorageClass)|.*allowExternal.*)$/
-const ON = ['tls', 'metrics', 'metrics.serviceMonitor', 'metrics.prometheusRule', 'backup.s3', 'externalAccess'].map(
-  (group) => [`${group}.enabled`, true] as const,
-)
+const ON: readonly (readonly [string, unknown])[] = [
+  ['join', 'old:26379'],
+  ['networkPolicy.joinFrom', [{ podSelector: {} }]],
+  ['networkPolicy.externalFrom', [{ ipBlock: { cidr: '10.0.0.0/16' } }]],
+  ['externalAccess.service.loadBalancerSourceRanges', ['203.0.113.0/24']],
+  ...['tls', 'metrics', 'metrics.serviceMonitor', 'metrics.prometheusRule', 'backup.s3', 'externalAccess'].map(
+    (group) => [`${group}.enabled`, true] as const,
+  ),
+]
 
 it("the table has exactly one row for each of bitnami's values", () => {
   expect(BITNAMI.length).toBeGreaterThan(500)
@@ -202,6 +208,7 @@ describe.skipIf(helmMissing)('the chart', { timeout: 60_000 }, () => {
       podAntiAffinityPreset: 'hard',
       size: '3Gi',
       type: 'LoadBalancer',
+      loadBalancerSourceRanges: ['198.51.100.0/24'],
       minAvailable: 2,
       maxUnavailable: '',
     }

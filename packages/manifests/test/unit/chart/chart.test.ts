@@ -30,19 +30,30 @@ const VALUES: Readonly<Record<string, JsonObject>> = {
   },
 }
 
+const FROM = [{ ipBlock: { cidr: '203.0.113.0/24' } }]
+const RANGES = ['198.51.100.0/24']
+const SOURCES = { networkPolicy: { externalFrom: FROM, joinFrom: FROM } }
+
 /** The values for every switch, including the two components that have no overlay. */
 const SWITCHED: typeof VALUES = {
   ...VALUES,
-  external: { externalAccess: { enabled: true } },
-  join: { join: 'old:26379' },
+  external: { externalAccess: { enabled: true, service: { loadBalancerSourceRanges: RANGES } }, ...SOURCES },
+  join: { join: 'old:26379', ...SOURCES },
 }
 
-/** The manifests with an overlay for those two components, and with the setting that a user of join adds. */
+/** The manifests with an overlay for those two components, and with the setting and the sources that their users add. */
 const sourceWithAllOverlays = (): Map<string, string> => {
   const files = new Map(readFolder(manifestsFolder()))
   const join = 'components/join/kustomization.yaml'
   const setting = 'configMapGenerator: [{ name: redis-config, behavior: merge, literals: ["join=old:26379"] }]\n'
   for (const name of ['external', 'join']) files.set(`overlays/${name}/kustomization.yaml`, '')
+  for (const [path, text] of files) {
+    if (!/^components\/(external|join)\//.test(path)) continue
+    const patched = text
+      .replace(/(?<=from: )\[.*/, JSON.stringify(FROM))
+      .replace(/(?<=loadBalancerSourceRanges: ).*/g, JSON.stringify(RANGES))
+    files.set(path, patched)
+  }
   return files.set(join, files.get(join) + setting)
 }
 

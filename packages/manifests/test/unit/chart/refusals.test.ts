@@ -41,6 +41,7 @@ const ROUNDS: readonly Mistakes[] = [
   [
     [{ auth: { enabled: false, password: 'x' } }, /^auth\.enabled is false, but a password/],
     [{ 'externalAccess.enabled': true }, /^externalAccess\.enabled would expose Redis without a password/],
+    [{ 'externalAccess.service.type': 'NodePort' }, /^networkPolicy\.externalFrom is empty/],
     [{ 'externalAccess.addresses.redis-0': '203.0.113.1:1' }, /needs exactly these keys: redis-0, .*, sentinel-2$/],
     [{ 'image.tag': '6.0.20' }, /^image\.tag is "6\.0\.20": use Redis 6\.2 or later$/],
     [{ 'backup.enabled': true, fullnameOverride: 'a'.repeat(39) }, /has 39 characters, and the limit is 38/],
