@@ -21,7 +21,7 @@ export const withShippedRules = (page) => {
   const declarations = join(folder, 'users')
   writeFileSync(declarations, EXAMPLE.exec(page)?.[0] ?? '')
   const rules = new Map()
-  for (const servers of ['sentinel', 'redis-7', 'redis-6']) {
+  for (const servers of ['sentinel-7', 'redis-7', 'redis-6']) {
     const users = execFileSync('sh', [USERS, servers, declarations], { encoding: 'utf8' })
     for (const [, name, text] of users.matchAll(/^(\S+) \S+ (.*)/gm))
       rules.set(servers === 'redis-6' ? `${name}-6.2` : name, text)

@@ -1,7 +1,7 @@
 #!/bin/sh
 # users.sh redis|sentinel [FILE]: prints "NAME shipped|declared RULES" for each ACL user of that kind of server, without passwords.
 # users.txt has the shipped users. Each line "redis|sentinel NAME [RULES]" of FILE adds rules to one of them, or declares a further user,
-# who starts with the rules of an application.
+# who starts with the rules of an application. With -6 or -7, the rules are for that version instead of the installed one.
 set -eu
 SCRIPTS=$(dirname "$0")
 . "$SCRIPTS/core.sh"
@@ -47,9 +47,9 @@ check_declarations() {
 }
 
 case ${1:-} in
-  redis) if is_redis_6; then servers=redis-6; else servers=redis-7; fi ;;
-  redis-6 | redis-7 | sentinel) servers=$1 ;;
-  *) fail 'usage: users.sh redis|redis-6|redis-7|sentinel [FILE]' ;;
+  redis | sentinel) if is_redis_6; then servers=$1-6; else servers=$1-7; fi ;;
+  redis-[67] | sentinel-[67]) servers=$1 ;;
+  *) fail 'usage: users.sh redis|sentinel[-6|-7] [FILE]' ;;
 esac
 declarations=''
 [ ! -f "${2:-}" ] || declarations=$(sed "1s/^$(printf '\357\273\277')//" "$2" | tr -d '\r')
