@@ -1,6 +1,7 @@
 // A data node that the server scripts may not start does not listen. It describes its files in the name of a connection to
 // each sentinel: switchmaster-waiting,ADDRESS,STATE,SINCE,ROLE,SAVED,HISTORY,OFFSET,MASTER-NAME. Version 0.4.0 ends at STATE.
 import { type Address, formatAddress, sameAddress } from '../../base/address.js'
+import { deniedTo } from '../doctor/permissions.js'
 import { entryOf } from './gather.js'
 import { type Observation, watching } from './observation.js'
 import { type Entry, visit } from './visit.js'
@@ -53,33 +54,51 @@ const copyIn = (line: string, masterName: string): { copy: Copy; isOurs: boolean
 
 const ageOf = (line: string): number => Number(/ age=(\d+)/.exec(line)?.[1] ?? 0)
 
-/**
- * The waiting nodes in the sentinels' replies to CLIENT LIST, each by its newest connection. An application can name its
- * connection too, so only `default` and this command's own user can introduce a node that no sentinel lists.
- */
-export const waitingIn = (lists: readonly string[], { name, nodes }: Observation, user = 'default'): Copy[] => {
-  const lines = lists.flatMap((list) => list.split('\n')).filter((line) => NAME.test(line))
+const userOf = (line: string): string => / user=(\S+)/.exec(line)?.[1] ?? ''
+
+const boardsIn = (list: string): string[] => list.split('\n').filter((line) => NAME.test(line))
+
+/** The waiting nodes in the sentinels' replies to CLIENT LIST, each by its newest connection of a trusted user. */
+export const waitingIn = (
+  lists: readonly string[],
+  { name, nodes }: Observation,
+  trusted: readonly string[],
+): Copy[] => {
+  const lines = lists.flatMap(boardsIn).filter((line) => trusted.includes(userOf(line)))
   const copies = new Map<string, Copy>()
   for (const line of lines.sort((a, b) => ageOf(b) - ageOf(a))) {
     const found = copyIn(line, name)
     if (found === undefined) continue
-    const isTrusted = found.isOurs && ['default', user].includes(/ user=(\S+)/.exec(line)?.[1] ?? '')
-    if (isTrusted || nodes.some((node) => sameAddress(node, found.copy)))
+    if (found.isOurs || nodes.some((node) => sameAddress(node, found.copy)))
       copies.set(formatAddress(found.copy), found.copy)
   }
   return [...copies].sort(([a], [b]) => a.localeCompare(b, 'en')).map(([, copy]) => copy)
 }
 
+/** What the server scripts send to a sentinel while a node waits. No application's user may do both. */
+const OF_SCRIPTS = [
+  ['CLIENT', 'SETNAME', ''],
+  ['CLIENT', 'LIST'],
+]
+
+/** Any user can name its connection with HELLO, so only `default`, this command's user and that of the scripts count. */
+const askBoards = async (sentinel: Address, entry: Entry): Promise<{ list: string; trusted: string[] }[]> => {
+  const answer = await visit(sentinel, entry, [['CLIENT', 'LIST', 'TYPE', 'normal']])
+  const [list] = answer.type === 'answered' ? answer.replies : []
+  if (typeof list !== 'string') return []
+  const trusted = ['default', entry.username ?? 'default']
+  for (const user of new Set(boardsIn(list).map(userOf))) {
+    if (!trusted.includes(user) && (await deniedTo(user, OF_SCRIPTS, sentinel, entry))?.length === 0) trusted.push(user)
+  }
+  return [{ list, trusted }]
+}
+
 /** Asks the sentinels which nodes wait. Resolves with `undefined` if none of them lists its clients. */
 export const askWaiting = async (observation: Observation, entry: Entry): Promise<Copy[] | undefined> => {
-  const answers = await Promise.all(
-    watching(observation).map((sentinel) =>
-      visit(sentinel, entryOf(observation, sentinel, entry), [['CLIENT', 'LIST', 'TYPE', 'normal']]),
-    ),
-  )
-  const lists = answers.flatMap((answer) => (answer.type === 'answered' ? answer.replies : []))
-  const texts = lists.filter((list) => typeof list === 'string')
-  return texts.length > 0 ? waitingIn(texts, observation, entry.username) : undefined
+  const asked = watching(observation).map((sentinel) => askBoards(sentinel, entryOf(observation, sentinel, entry)))
+  const answers = (await Promise.all(asked)).flat()
+  const [lists, trusted] = [answers.map(({ list }) => list), answers.flatMap((answer) => answer.trusted)]
+  return answers.length > 0 ? waitingIn(lists, observation, trusted) : undefined
 }
 
 /** The nodes that a sentinel lists, and that neither reply nor wait. */

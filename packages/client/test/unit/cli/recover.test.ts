@@ -42,7 +42,7 @@ const waits = (port: number, shown: Shown = {}): string => {
 const planOf = (...parts: ReadonlyArray<string | Parameters<typeof observed>[number]>): Plan => {
   const observation = lost(...parts.filter((part) => typeof part !== 'string'))
   const lines = parts.filter((part) => typeof part === 'string')
-  return planRecovery(observation, waitingIn([lines.join('\n')], observation), NOW)
+  return planRecovery(observation, waitingIn([lines.join('\n')], observation, ['default']), NOW)
 }
 
 const NEVER = { master_link_down_since_seconds: '-1', master_replid: 'random', slave_repl_offset: '99999' }
@@ -144,7 +144,7 @@ describe('recover refuses', () => {
 })
 
 describe('a waiting node', () => {
-  const seen = (...lines: string[]) => waitingIn(lines, lost())
+  const seen = (...lines: string[]) => waitingIn(lines, lost(), ['default'])
 
   it('is described by its newest connection', () => {
     const older = waits(6381, { state: 'incomplete' }).replace('age=1', 'age=4')
@@ -159,6 +159,7 @@ describe('a waiting node', () => {
     ['belongs to another master', waits(6381).replace(',main', ',other')],
     ['names no master, and is not listed', client(`switchmaster-waiting,${HOST}:7000,data`)],
     ['is introduced by an application', waits(7000).replace('user=default', 'user=shop')],
+    ['is listed, but described by an application', waits(6381).replace('user=default', 'user=shop')],
     ['has an unknown state', waits(6381, { state: 'fine' })],
   ])('is ignored if it %s', (_, line) => {
     expect(seen(line)).toEqual([])
