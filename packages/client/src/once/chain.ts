@@ -1,7 +1,8 @@
+import { specOf } from '../commands/spec.js'
 import { serverOf } from '../server/description.js'
 import { type MarkerProgress, progressOf } from '../writes/marker-evidence.js'
 import { warnOfUnkeptReplies } from './errors.js'
-import { encode, isError, type Progress, readProgress } from './marker.js'
+import { encode, isError, obstacleOf, type Progress, readProgress } from './marker.js'
 import type { ConnectionParts } from './parts.js'
 import { isStoredAs, type Receipt } from './receipts.js'
 
@@ -59,6 +60,7 @@ export class Chain {
   /** Sends what is due without a write. The connection must be free. */
   maintain(): void {
     if (!this.#hasLooked) this.#look()
+    if (!this.#parts.marker.isOwn && this.#isMarkerUnused) this.#renameMarker()
     if (this.#state.type === 'broken' && this.#state.isDue) this.ensureLinked()
   }
 
@@ -88,6 +90,22 @@ export class Chain {
     if (!marker.holdingList) return
     wire.addCommand(marker.holdingList.putBack)
     wire.request('', 1)
+  }
+
+  /** Whether this connection has fenced the lost ones, and no command depends on what the marker shows. */
+  get #isMarkerUnused(): boolean {
+    const { backlog, session, hasDoubts } = this.#parts
+    if (this.#ticket === undefined || this.isResetting || session.isWatchedOnServer || hasDoubts()) return false
+    for (const entry of backlog) if (!entry.isWaiting || entry.position) return false
+    const { first } = backlog
+    return first?.kind !== 'member' || specOf(first.command).name === 'multi'
+  }
+
+  /** The client has become another user, whose replies the previous one must not read. */
+  #renameMarker(): void {
+    this.#parts.marker.rename()
+    this.#isPermitted = false
+    this.markerReplaced(true)
   }
 
   /** This is a read, so that a master which refuses writes shows the marker too. */
@@ -135,6 +153,8 @@ export class Chain {
       const wasMissing = Number(replies[checks.length + 1]) === 1
       this.#ticket = undefined
       if (this.#state !== resetting) return
+      // The commands in doubt are then uncertain, as with any marker that is missing.
+      if (error && !marker.isOwn && obstacleOf(error) === 'forbidden') return this.#renameMarker()
       if (error) this.break()
       else {
         if (wasMissing && !isFirst) ticket = rounds.issueBarrier()

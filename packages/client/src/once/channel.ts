@@ -19,6 +19,7 @@ import { type Entry, GONE, isExec, isWrite, REJECTED } from './entry.js'
 import { fallenBehind, readUnconfirmed, replyGone, undecidedInTime } from './errors.js'
 import { Hazards } from './hazards.js'
 import type { Storage } from './lua.js'
+import { userAfter } from './names.js'
 import { Obstacles, RETRY_MS } from './obstacles.js'
 import type { ClientParts, ConnectionParts } from './parts.js'
 import { Recorder } from './recorder.js'
@@ -119,6 +120,7 @@ export class Channel {
       reply instanceof Error && endsConnection(reply) && (this.#parts.rounds.owed > 0 || this.#sender.isBlocked)
     const isRequested = this.wire.receive(reply)
     if (isDemoted) this.#sender.refused(reply)
+    if (!isRequested && !(reply instanceof Error)) this.#noteUser()
     return isRequested
   }
 
@@ -513,6 +515,13 @@ export class Channel {
     }
     this.#direct = direct
     queues.whenGone(last, () => nextTick(check))
+  }
+
+  /** The first command in flight has succeeded, and may have changed the user. */
+  #noteUser(): void {
+    const { redis, marker } = this.#parts
+    const command = this.#direct?.isRunning ? redis.queues.inFlight.peekFront()?.command : undefined
+    marker.user = (command && userAfter(command)) ?? marker.user
   }
 
   /** Follows what the last direct commands have done to the marker, once ioredis has handled their replies. */

@@ -24,6 +24,7 @@ import { doubtOf, scriptLoadersOf } from './doubt.js'
 import { type Doubt, Entry, isExec, isUnansweredMessage, kindOf, sendsMessage } from './entry.js'
 import { markerForbidden, undecidedInTime } from './errors.js'
 import { Marker, obstacleOf } from './marker.js'
+import { patternFor } from './names.js'
 import { OldConnections } from './old-connections.js'
 import type { ClientParts } from './parts.js'
 
@@ -33,6 +34,8 @@ type Doubted = Sendable & {
   /** How much of its time limit it has used up on the master with this replication ID. */
   waited?: { readonly history: string; readonly ms: number }
 }
+
+const isUnsettled = (command: WeakRef<Sendable>): boolean => command.deref()?.isSettled === false
 
 /** Whether a direct command can be sent again, even if it is the rest of a pipeline or belongs to its connection. */
 const mayResend = (command: Sendable, table: CommandTable): boolean => {
@@ -65,6 +68,8 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
   readonly #doubtMs: number
   /** The commands that the gate holds beyond its own limit. */
   readonly #overdue = new WeakSet<Sendable>()
+  /** The commands that were in doubt when a connection was lost. */
+  #doubted: ReadonlyArray<WeakRef<Sendable>> = []
   #channel: Channel | undefined
   #release: () => void = () => {}
   #queuedInTick = 0
@@ -144,6 +149,9 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
     if (redis.options.monitor) return
     const { durable } = options
     const socket = redis.socket as Socket
+    this.#marker.user = (Array.isArray(redis.auth) && redis.auth[0]) || 'default'
+    // A provider names the user only now. After that, the chain decides when the key can follow a change.
+    if (this.#marker.key === '') this.#marker.rename()
     this.#marker.databases.add(redis.database)
     // A reset fences only the marker of one database, and the lost connection may have written to another.
     if (this.#marker.databases.size > 1) this.#oldConnections.lost(undefined)
@@ -162,6 +170,7 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
       doubtMs: this.#doubtMs,
       waitMs: durable?.timeoutMs ?? connector.access.settings.failover.fenceTimeoutMs,
       waitsForResync: !options.hasTimeout,
+      hasDoubts: () => this.#doubted.some(isUnsettled),
       forbidden: this.#forbidden,
       onReset: (error) => this.#reset(error),
     })
@@ -231,6 +240,8 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
       }
       states.set(command, isSent ? (isTracked ? 'tracked' : 'untracked') : 'unsent')
     }
+    const doubted = entries.flatMap(({ command }) => ((command as Doubted).doubt ? [new WeakRef(command)] : []))
+    this.#doubted = [...this.#doubted.filter(isUnsettled), ...doubted]
     for (const { command } of channel ? redis.queues.in('in-flight') : []) {
       if (states.has(command) || !mayResend(command, connector.watch.facts.commands)) continue
       states.set(command, 'tracked')
@@ -291,11 +302,8 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
     this.#channel?.advance()
   }
 
-  readonly #forbidden = (cause: Error): Error => {
-    const { redis, options } = this.#parts
-    const pattern = `${redis.options.keyPrefix ?? ''}${options.marker.prefix}*`
-    return markerForbidden(pattern, options.durable !== undefined, cause)
-  }
+  readonly #forbidden = (cause: Error): Error =>
+    markerForbidden(patternFor(this.#marker.prefix), this.#parts.options.durable !== undefined, cause)
 
   #reset(cause: Error | undefined): void {
     const error = cause && obstacleOf(cause) === 'forbidden' ? this.#forbidden(cause) : undefined

@@ -3,6 +3,7 @@ import { causeOf, refusalOf } from '../delivery/retry/refusal.js'
 import { encodeCommand, encodeWord } from '../server/exchange.js'
 import type { HoldingList } from './holding-list.js'
 import { scoreOf } from './lua.js'
+import { prefixOfUser } from './names.js'
 import { type Receipt, Receipts } from './receipts.js'
 
 export const encode = (...words: ReadonlyArray<string | number>): string => encodeCommand(words.map(String))
@@ -36,7 +37,10 @@ export const OPENING_REPLIES = 4
  * link, which makes every delayed batch of an old connection fail.
  */
 export class Marker {
-  readonly key: string
+  key = ''
+  encodedKey = ''
+  /** The ACL user of the current connection. */
+  user = 'default'
   readonly ttlMs: number
   readonly receipts: Receipts = new Receipts()
   /** The databases in which the key may exist. */
@@ -49,20 +53,39 @@ export class Marker {
   delivered = 0
   /** That of the last pop that has waited. It outlasts the pop, because the next master can have an earlier state. */
   holdingList: HoldingList | undefined
-  readonly #watch: string
-  readonly #setOne: string
-  readonly #setThree: string
+  readonly #prefix: string
+  /** The user in the key's name. */
+  #owner: string | undefined
+  #watch = ''
+  #setOne = ''
+  #setThree = ''
   #position = 0
   #link = 0
   #highestLink = 0
   #dropped = 0
 
   constructor(prefix: string, ttlMs: number) {
-    this.key = `${prefix}${randomUUID()}`
+    this.#prefix = prefix
     this.ttlMs = ttlMs
+  }
+
+  /** What the names of the current user's markers begin with. */
+  get prefix(): string {
+    return prefixOfUser(this.#prefix, this.user)
+  }
+
+  get isOwn(): boolean {
+    return this.#owner === this.user
+  }
+
+  /** Takes a new key among those of the current user. The previous key is left to expire. */
+  rename(): void {
+    this.#owner = this.user
+    this.key = `${this.prefix}${randomUUID()}`
+    this.encodedKey = encodeWord(this.key)
     this.#watch = encode('watch', this.key)
-    this.#setOne = `*4\r\n${encodeWord('zadd')}${encodeWord(this.key)}`
-    this.#setThree = `*8\r\n${encodeWord('zadd')}${encodeWord(this.key)}`
+    this.#setOne = `*4\r\n${encodeWord('zadd')}${this.encodedKey}`
+    this.#setThree = `*8\r\n${encodeWord('zadd')}${this.encodedKey}`
   }
 
   /** Reserves positions, and returns the last of them. */

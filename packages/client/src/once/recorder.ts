@@ -159,7 +159,6 @@ export class Recorder {
   readonly #facts: MasterFacts
   readonly #marker: Marker
   readonly #wire: Wire
-  readonly #key: string
   readonly #backlog: Backlog
   readonly #isStrict: boolean
   /** Whether a read may run in a script. An old server would not tell the cache when its key changes. */
@@ -184,7 +183,6 @@ export class Recorder {
     this.#backlog = backlog
     this.#marker = marker
     this.#wire = wire
-    this.#key = encodeWord(marker.key)
     this.#isStrict = abilities.hasStrictScripts
     this.#mayRunReads = !hasCache || abilities.tracksReadsOfScripts
     this.#mayCountChanges = server?.replication !== undefined
@@ -349,7 +347,7 @@ export class Recorder {
       ? this.#partsOf(entries)
       : [{ entries, script: this.scriptOf((entries[0] as Entry).command) }]
     const link = marker.nextLink()
-    const chain = `${this.#key}${encodeNumber(link)}${encodeNumber(link + 1)}${encodeNumber(position)}`
+    const chain = `${this.#marker.encodedKey}${encodeNumber(link)}${encodeNumber(link + 1)}${encodeNumber(position)}`
     // A missing script would leave a transaction half applied, or end the application's WATCH.
     const needsSources = parts.length > 1 || transaction?.isWatched === true
     const [first, firstScript] = [entries[0] as Entry, parts[0]?.script]

@@ -72,7 +72,9 @@ export class Rounds extends WaitLoop {
     this.#parts = parts
     this.#onMoved = onMoved
     this.#cover = {
-      command: ['pexpire', parts.marker.key, `${parts.marker.ttlMs}`],
+      get command() {
+        return ['pexpire', parts.marker.key, `${parts.marker.ttlMs}`]
+      },
       read: (reply) => {
         if (isError(reply) && obstacleOf(reply) === 'moved') return reply
         if (Number(reply) === 0) onMarkerMissing()

@@ -28,7 +28,7 @@ export interface Durability {
 /** The key in which the server records the progress of a client with `resend: 'once'`. */
 export interface MarkerOptions {
   /**
-   * The start of the key's name, after `keyPrefix`.
+   * The start of the key's name, after `keyPrefix`. The name of the ACL user follows it.
    * @default 'switchmaster:once:'
    */
   readonly prefix?: string | undefined
@@ -51,6 +51,8 @@ export interface ResolvedOnce {
 
 export const DURABLE_TIMEOUT_MS = 30_000
 
+export const MARKER_PREFIX = 'switchmaster:once:'
+
 export const replicaCount: Check = {
   expected: "a whole number, 1 or more, 'majority' or 'all'",
   allows: (value) => value === 'majority' || value === 'all' || (Number.isSafeInteger(value) && Number(value) >= 1),
@@ -69,7 +71,7 @@ export const DURABLE: Group<Complete<Durability>> = group<Complete<Durability>>(
 
 export const MARKER: Group<Complete<MarkerOptions>> = group<Complete<MarkerOptions>>('marker', {
   prefix: [
-    'switchmaster:once:',
+    MARKER_PREFIX,
     {
       expected: 'a string that is not empty',
       example: 'app:once:',

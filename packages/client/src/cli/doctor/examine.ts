@@ -2,6 +2,7 @@ import type { Address } from '../../base/address.js'
 import { systemClock as clock } from '../../base/clock.js'
 import { reasonOf } from '../../base/excerpt.js'
 import { sleep } from '../../base/sleep.js'
+import { prefixOfUser } from '../../once/names.js'
 import type { ResolvedOnce } from '../../options/once.js'
 import { asRecord, asRecords } from '../../sentinels/answer.js'
 import { type Fields, numberIn, parseInfo } from '../../server/info.js'
@@ -102,7 +103,12 @@ export const examineNode = async (
     : probe(address, entry, keyspace)
   const probingMarker = probing.then((access) =>
     once && access && (access.mayRead || access.write.type !== 'denied')
-      ? probeMarker(address, entry, keyspace.keyPrefix + once.marker.prefix, once.durable !== undefined)
+      ? probeMarker(
+          address,
+          entry,
+          prefixOfUser(keyspace.keyPrefix + once.marker.prefix, entry.username),
+          once.durable !== undefined,
+        )
       : undefined,
   )
   await sleep(clock, Math.max(0, BETWEEN_MS - (clock.now() - seenAt)))

@@ -1,4 +1,5 @@
 import { formatAddress } from '../../../base/address.js'
+import { patternFor } from '../../../once/names.js'
 import { numberIn } from '../../../server/info.js'
 import { masterNode, possibleMasters } from '../../cluster/standing.js'
 import { type Check, outsideFailover } from '../check.js'
@@ -92,8 +93,11 @@ export const markerDenied: Check = {
       if (!marker?.denied.length) return []
       const { prefix, denied, isKeyDenied } = marker
       // Redis refuses a further pattern for a user who has all keys.
-      const rights = [...(isKeyDenied ? [`~${prefix}*`] : []), ...denied.map((name) => `+${name.toLowerCase()}`)]
-      const found = `The user may not ${isKeyDenied ? `use the keys ${prefix}*` : `call ${denied.join(', ')}`}.`
+      const rights = [
+        ...(isKeyDenied ? [`~${patternFor(prefix)}`] : []),
+        ...denied.map((name) => `+${name.toLowerCase()}`),
+      ]
+      const found = `The user may not ${isKeyDenied ? `use the keys ${patternFor(prefix)}` : `call ${denied.join(', ')}`}.`
       return [{ host, port, found, values: { rights } }]
     }),
 }

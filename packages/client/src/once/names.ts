@@ -1,0 +1,19 @@
+import { type Call, specOf } from '../commands/spec.js'
+
+const percentEncoded = (text: string): string => Buffer.from(text).toString('hex').toUpperCase().replace(/../g, '%$&')
+
+/** Without colons and glob characters in the name, the pattern of one user cannot match the markers of another. */
+export const prefixOfUser = (prefix: string, user = 'default'): string =>
+  `${prefix}${user.replace(/[^\w.@-]+/g, percentEncoded)}:`
+
+/** The ACL pattern for the keys that begin with a text. ACLs allow no white space in a pattern. */
+export const patternFor = (prefix: string): string =>
+  `${prefix.replace(/[*?[\]\\]/g, '\\$&').replace(/[ \t-\r]/g, '?')}*`
+
+/** The user that a successful command has authenticated as, if it is AUTH or HELLO with AUTH. */
+export const userAfter = (call: Call): string | undefined => {
+  const [{ name }, { args }] = [specOf(call), call]
+  if (name === 'auth') return args.length > 1 ? String(args[0]) : 'default'
+  const at = name === 'hello' ? args.findIndex((arg) => /^auth$/i.test(String(arg))) : -1
+  return at < 0 || args.length < at + 3 ? undefined : String(args[at + 1])
+}
