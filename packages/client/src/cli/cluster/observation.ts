@@ -139,6 +139,8 @@ export interface User {
   readonly passwords: readonly string[] | undefined
   /** Its rules for keys, channels and commands, as the server prints them. */
   readonly rules: readonly string[]
+  /** The rules of each selector, which can allow what the user's own rules deny. */
+  readonly selectors: ReadonlyArray<readonly string[]>
 }
 
 /** Commands that are refused to a user, by what needs them. */

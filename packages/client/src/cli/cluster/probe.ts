@@ -1,6 +1,8 @@
 import { randomUUID } from 'node:crypto'
 import type { Address } from '../../base/address.js'
 import { reasonOf } from '../../base/excerpt.js'
+import { prefixOfUser } from '../../once/names.js'
+import { MARKER_PREFIX } from '../../options/once.js'
 import type { ResolvedSentinel } from '../../options/resolved.js'
 import { isForbidden } from './ask.js'
 import type { MarkerAccess, Probe } from './observation.js'
@@ -31,12 +33,8 @@ const writeOf = (reply: unknown): Probe['write'] => {
  * Finds out whether a node would accept a write from this user. A server checks a command when it queues it, and DISCARD
  * then drops it. For a user who may not call MULTI, XX keeps SET from creating the key.
  */
-export const probe = async (
-  address: Address,
-  entry: Entry,
-  { db, keyPrefix }: Keyspace,
-): Promise<Probe | undefined> => {
-  const key = `${keyPrefix}switchmaster:doctor:${randomUUID()}`
+const probeKey = async (address: Address, entry: Entry, db: number, prefix: string): Promise<Probe | undefined> => {
+  const key = `${prefix}${randomUUID()}`
   const commands = [['MULTI'], ['GET', key], ['SET', key, '', 'XX'], ['WAIT', '0', '1'], ['DISCARD']]
   const answer = await visit(address, entry, db === 0 ? commands : [['SELECT', String(db)], ...commands])
   if (answer.type === 'unreached') {
@@ -51,6 +49,17 @@ export const probe = async (
     select instanceof Error && (/database|DB index/.test(select.message) || (mayRead && isForbidden(select)))
   const database = lacksDatabase && { database: { index: db, reason: reasonOf(select) } }
   return { mayRead, mayWait: !isForbidden(wait), write: writeOf(set), ...database }
+}
+
+/** A user with only its own keys still has its markers, so the write is tried among those if no `keyPrefix` is known. */
+export const probe = async (
+  address: Address,
+  entry: Entry,
+  { db, keyPrefix }: Keyspace,
+): Promise<Probe | undefined> => {
+  const first = await probeKey(address, entry, db, `${keyPrefix}switchmaster:doctor:`)
+  if (first?.write.type !== 'key-denied' || keyPrefix !== '') return first
+  return probeKey(address, entry, db, prefixOfUser(MARKER_PREFIX, entry.username))
 }
 
 /** Without these commands a write still runs once, but its reply is not stored. */

@@ -1,18 +1,17 @@
 import type { User } from '../cluster/observation.js'
 import { rulesAllow } from './permissions.js'
 
-const isPermission = (word: string): boolean => /^[~%&+(-]|^(?:alldbs|db=)/.test(word)
+const isPermission = (word: string): boolean => /^[~%&+-]|^(?:alldbs|db=)/.test(word)
 
-/** Such a selector gives no access to data. The user `program` has one for PSUBSCRIBE. */
-const SELECTOR_WITHOUT_KEYS = / \([^~]*?\)(?= \(|$)/g
-
-/** Reads the reply to ACL LIST, which has lines such as `user app on #5e88 ~app:* -@all +@read`. */
+/** Reads the reply to ACL LIST, which has lines such as `user app on #5e88 ~app:* -@all +@read (&* +psubscribe)`. */
 export const parseUsers = (reply: unknown): ReadonlyMap<string, User> | undefined => {
   if (!Array.isArray(reply)) return undefined
   const users = reply.map((line): [string, User] => {
-    const [, name = '', ...words] = String(line).replace(SELECTOR_WITHOUT_KEYS, '').split(' ')
+    const [own = '', ...inParentheses] = String(line).split(/(?<!^user) \(/)
+    const [, name = '', ...words] = own.split(' ')
+    const selectors = inParentheses.map((text) => text.replace(/\)$/, '').split(' ').filter(isPermission))
     const passwords = words.includes('nopass') ? undefined : words.filter((word) => word.startsWith('#'))
-    return [name, { isEnabled: words.includes('on'), passwords, rules: words.filter(isPermission) }]
+    return [name, { isEnabled: words.includes('on'), passwords, rules: words.filter(isPermission), selectors }]
   })
   return new Map(users)
 }
@@ -20,14 +19,13 @@ export const parseUsers = (reply: unknown): ReadonlyMap<string, User> | undefine
 const writablePatterns = ({ rules }: User): string[] =>
   rules.flatMap((rule) => /^(?:%R?WR?)?~(.*)/.exec(rule)?.[1] ?? [])
 
-/** A selector, in parentheses, can allow what the user's own rules deny. */
-const hasSelector = ({ rules }: User): boolean => rules.some((rule) => rule.startsWith('('))
+const hasKeySelector = ({ selectors }: User): boolean => selectors.flat().some((rule) => /^[~%]/.test(rule))
 
 const maySet = (user: User): boolean => rulesAllow(user.rules.join(' '), ['SET']) && writablePatterns(user).length > 0
 
 /** Whether a user is known to have no access to data, as one that is made for `doctor`. */
 export const lacksDataAccess = (user: User | undefined): boolean =>
-  user !== undefined && !hasSelector(user) && !maySet(user) && !rulesAllow(user.rules.join(' '), ['GET'])
+  user !== undefined && !hasKeySelector(user) && !maySet(user) && !rulesAllow(user.rules.join(' '), ['GET'])
 
 /** Two patterns can match the same key only if the text before their first wildcard agrees. */
 const mayOverlap = (one: string, other: string): boolean => {
@@ -45,7 +43,7 @@ export const lockoutOf = (onMaster: User, there: User | undefined): string | und
   const { passwords } = there
   if (passwords && onMaster.passwords && !onMaster.passwords.some((hash) => passwords.includes(hash)))
     return 'has another password'
-  if (hasSelector(there)) return undefined
+  if (hasKeySelector(there)) return undefined
   if (!maySet(there)) return 'may not write'
   const patterns = writablePatterns(there)
   const sharesKeys = writablePatterns(onMaster).some((own) => patterns.some((pattern) => mayOverlap(own, pattern)))
@@ -65,7 +63,7 @@ export const mayLoseKeys = (onMaster: User, there: User | undefined): boolean =>
 const isCommandRule = (rule: string): boolean => /^[+-]/.test(rule)
 
 /** Redis 7.0 lists single commands in an order that differs between processes, so only their place among the categories counts. */
-const permissionsOf = ({ rules }: User): string => {
+const normalized = (rules: readonly string[]): string => {
   const runs = rules
     .filter(isCommandRule)
     .join(' ')
@@ -74,12 +72,22 @@ const permissionsOf = ({ rules }: User): string => {
   return [...rules.filter((rule) => !isCommandRule(rule)).sort(), ...sorted].join(' ')
 }
 
+const permissionsOf = ({ rules, selectors }: User): string => [rules, ...selectors].map(normalized).join('\n')
+
 /** How a user of the master differs on another node. Versions print the same permissions differently. */
-export const differenceOf = (onMaster: User, there: User | undefined, isSameVersion: boolean): string | undefined => {
+export const differenceOf = (
+  name: string,
+  onMaster: User,
+  there: User | undefined,
+  isSameVersion: boolean,
+): string | undefined => {
   if (!onMaster.isEnabled) return undefined
   if (there === undefined) return 'does not exist'
   if (!there.isEnabled) return 'is disabled'
   const { passwords } = there
-  if (passwords && !onMaster.passwords?.every((hash) => passwords.includes(hash))) return 'has other passwords'
+  // Each pod makes its own password for the exporter beside it, which never connects to another node.
+  const isLocal = name === 'exporter' && lacksDataAccess(onMaster)
+  if (passwords && !isLocal && !onMaster.passwords?.every((hash) => passwords.includes(hash)))
+    return 'has other passwords'
   return isSameVersion && permissionsOf(onMaster) !== permissionsOf(there) ? 'has other permissions' : undefined
 }

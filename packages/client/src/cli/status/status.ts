@@ -64,10 +64,12 @@ const nodeRow = (role: 'master' | 'replica', node: NodeReport): string[] => [
   problemOf(node),
 ]
 
+const isDenied = ({ quorum }: SentinelReport): boolean => quorum?.startsWith('NOPERM') ?? false
+
 const sentinelRow = (sentinel: SentinelReport): string[] => {
   const named = (master: Address | null): string => (master ? formatAddress(master) : '-')
   const { state, version, runId, master, epoch, quorum, problem } = sentinel
-  const objection = quorum === null || quorum.startsWith('OK') ? '' : quorum
+  const objection = quorum === null || quorum.startsWith('OK') || isDenied(sentinel) ? '' : quorum
   return [
     'sentinel',
     formatAddress(sentinel),
@@ -87,6 +89,7 @@ export const reportAsText = (report: Report): string => {
     ['name', name],
     ['epoch', String(epoch)],
     ['quorum', `${quorum.status}, ${quorum.reachable} of ${quorum.known} sentinels reachable`],
+    ...(sentinels.some(isDenied) ? [['not checked', 'usable votes: this user may not call SENTINEL CKQUORUM']] : []),
     ...missing.map((what) => ['missing', what]),
     ...waiting.map((node) => ['waiting', `${formatAddress(node)} (${COPY_WORDS[node.data]})`]),
     ...waitsFor.map((node) => [
@@ -130,6 +133,9 @@ const UNTESTED =
   'switchmaster: warning: this user may not queue a test write, so --check can miss a paused master, or one with too ' +
   'few replicas. See docs/security.md.\n'
 
+const UNLISTED =
+  'switchmaster: warning: no sentinel replies to CLIENT LIST for this user, so the nodes that wait to start are not shown.\n'
+
 /** `switchmaster status` */
 export const status = async (flags: Flags, surroundings: Surroundings): Promise<ExitCode> => {
   const resolved = sentinelsOf(flags, surroundings, writeOptionsOf(surroundings))
@@ -140,6 +146,7 @@ export const status = async (flags: Flags, surroundings: Surroundings): Promise<
   const write = isUp ? await tryWrite(master, resolved, flags) : undefined
   if (flags.check && write?.type.endsWith('denied')) surroundings.stderr(UNTESTED)
   const waiting = isUp ? [] : await askWaiting(observation, entriesFor(resolved, flags).sentinel)
+  if (waiting === undefined) surroundings.stderr(UNLISTED)
   const found = report(observation, master, write, waiting)
   const asText = flags.ready ? readinessAsText : reportAsText
   surroundings.stdout(flags.json ? reportAsJson(found) : asText(found))

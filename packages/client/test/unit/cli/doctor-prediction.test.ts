@@ -301,8 +301,8 @@ describe('without CONFIG GET', () => {
   })
 
   it('says what it could not check, and promises nothing', () => {
-    expect(problemsIn(diagnose(hidden({})))).toEqual(['outcome-unknown'])
-    const text = diagnosisAsText(diagnose(hidden({}), undefined, ['outcome-unknown']), 200)
+    expect(problemsIn(diagnose(hidden({})))).toEqual([])
+    const text = diagnosisAsText(diagnose(hidden({})), 200)
     expect(text).toMatch(/Not checked:\n(.*\n)* {2}settings: .*CONFIG GET/)
     expect(text).toContain('It is unknown whether the cluster survives every failure.')
   })

@@ -141,15 +141,18 @@ export const noSpareSentinel: Check = {
 export const outcomeUnknown: Check = {
   code: 'outcome-unknown',
   trigger:
-    'The outcome of a failure depends on something that `doctor` cannot see, such as a setting that its user may not ' +
-    'read. It is reported only if there is no critical finding.',
+    'The outcome of a failure depends on something that `doctor` cannot judge, such as a replica that the sentinels do ' +
+    'not list. It is reported only if there is no critical finding.',
   severity: 'warning',
   isFallback: true,
   means: 'The cluster may or may not recover from this failure.',
-  cure: 'Run doctor as an administrator. If you have checked the cause in another way, accept this warning:',
+  cure: 'If you have checked the cause in another way, accept this warning:',
   command: 'switchmaster doctor --accept outcome-unknown',
   find: (observation) => {
-    const unknown = predict(observation).find(({ outcome }) => outcome === 'unknown')
+    // No application's user may read settings. They are listed as not checked.
+    const unknown = predict(observation).find(
+      ({ outcome, obstacles }) => outcome === 'unknown' && obstacles.some(({ isHidden }) => !isHidden),
+    )
     const [server] = unknown?.servers ?? []
     // Renamed commands make every failover unknown, and have their own warning.
     if (unknown === undefined || server === undefined || commandsRenamed.find(observation).length > 0) return []

@@ -33,7 +33,7 @@ export const usersDiffer: Check = {
     compared(observation, (master, replica) => {
       const [own, there] = [master.examined?.users, replica.examined?.users]
       return [...(own && there ? own : [])].flatMap(([name, user]) => {
-        const difference = differenceOf(user, there?.get(name), versionOf(master) === versionOf(replica))
+        const difference = differenceOf(name, user, there?.get(name), versionOf(master) === versionOf(replica))
         return difference ? [{ found: `The master's user '${name}' ${difference} on this replica.` }] : []
       })
     }),

@@ -11,6 +11,8 @@ export interface Obstacle {
     | 'refusing'
     | 'unknown'
   readonly reason: string
+  /** With `unknown`, whether nothing suggests a fault, and the user only lacks the permission to look. */
+  readonly isHidden?: boolean
   /** With `min-replicas`, how many replicas would be left. */
   readonly followers?: number
 }

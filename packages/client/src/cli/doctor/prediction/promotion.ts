@@ -75,8 +75,10 @@ export const minReplicasOf = ({
 export const lackOfReplicas = (node: Address, word: NodeWord, followers: number): Obstacle[] => {
   const { atLeast, isExact } = minReplicasOf(word)
   const at = formatAddress(node)
-  if (followers >= atLeast)
-    return isExact ? [] : [{ cause: 'unknown', reason: `This user cannot read min-replicas-to-write on ${at}.` }]
+  if (followers >= atLeast) {
+    const reason = `Writes need min-replicas-to-write to be at most ${followers}, and this user cannot read it.`
+    return isExact ? [] : [{ cause: 'unknown', reason, isHidden: true }]
+  }
   const left = followers === 0 ? 'no replica' : `only ${followers}`
   const setting = isExact ? atLeast : 'set'
   return [

@@ -99,9 +99,9 @@ const ofMaster = (observation: Observation, master: Master): Result => {
       : returned
   if (causes.includes('promotion') || causes.includes('leader'))
     return unknown({ ...failover, lossKind: 'disk' }, 'The failover may fail. The master then returns within a minute.')
-  return failover.outcome === 'unknown'
-    ? { ...failover, lossKind: 'disk' }
-    : afterRejoining(observation, master, failover)
+  if (failover.outcome !== 'unknown') return afterRejoining(observation, master, failover)
+  // A setting that only stops writes does not keep the replica from being promoted.
+  return failover.obstacles.every(({ isHidden }) => isHidden) ? failover : { ...failover, lossKind: 'disk' }
 }
 
 /** Works out what happens if a data node crashes, and its service manager starts it again at once. */
