@@ -136,7 +136,9 @@ export class Client<M extends ReplyMapping = 'legacy'> extends IORedis<M> {
     // ioredis leaves its options as a hash table, in which each command would look up several of them.
     override(Client, ['parseOptions' as keyof IORedis], (client, parse, args) => {
       parse.apply(client, args)
-      Object.assign(client, { options: { ...(client as IORedis).options } })
+      // Its default for this option is false, which would turn TLS off in a copy of the options that adds `tls`.
+      const { enableTLSForSentinelMode } = args[0] as RedisOptions
+      Object.assign(client, { options: { ...(client as IORedis).options, enableTLSForSentinelMode } })
     })
     override(Client, ['exec'], (client, exec, args) =>
       insidesOf(client).session.transactions.trackResult(() => exec.apply(client, args)),

@@ -1,4 +1,5 @@
 import { hasCopiedConnector } from './base/own-connector.js'
+import type { Values } from './options/layers.js'
 
 export interface Attempt {
   readonly Class: object
@@ -15,6 +16,20 @@ const ofDuplicates = new WeakSet<object>()
 
 /** Whether an argument of the constructor holds the options of another client. */
 export const isCopy = (arg: unknown): boolean => ofDuplicates.has(arg as object) || hasCopiedConnector(arg)
+
+const ADDRESS = ['sentinels', 'host', 'port', 'path']
+const PASSWORDS = ['password', 'sentinelPassword', 'credentials', 'sentinelCredentials']
+
+/**
+ * A duplicate reads the environment again, instead of inheriting what that has given. One with an address of its own does
+ * not read it, so the TLS settings stay with any password that it inherits.
+ */
+export const optionsOfDuplicate = (own: Values, fromEnvironment: readonly string[], override: Values): Values => {
+  const inherited = Object.fromEntries(Object.entries(own).filter(([name]) => !fromEnvironment.includes(name)))
+  const movesPassword =
+    ADDRESS.some((name) => override[name]) && PASSWORDS.some((name) => inherited[name] && !(name in override))
+  return { ...inherited, ...(movesPassword && { tls: own.tls, sentinelTLS: own.sentinelTLS }), ...override }
+}
 
 /**
  * Makes a duplicate of a subclass's client. ioredis would make a plain client, because a subclass's constructor may take any

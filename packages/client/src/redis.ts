@@ -5,7 +5,7 @@ import { Client, insidesOf } from './client.js'
 import { type CloseOptions, closeClient } from './connection/goodbye.js'
 import { abortable } from './delivery/abortable.js'
 import { type CallOptions, type Commands, commandsWith } from './delivery/with.js'
-import { duplicateOf } from './duplicate.js'
+import { duplicateOf, optionsOfDuplicate } from './duplicate.js'
 import type { Durable, DurableOptions } from './durable/durable.js'
 import type { MappingOf, ReplyMapping } from './ioredis/reply-mapping.js'
 import type { FromOptions, ReadFrom } from './options/reads.js'
@@ -169,9 +169,9 @@ export class Redis<M extends ReplyMapping = 'legacy'> extends Client<M> {
 
 const duplicate = (client: object, override: object | undefined, Class: typeof Redis): object => {
   const { redis, session, origin } = insidesOf(client)
-  const inherited: Record<string, unknown> = { ...redis.options, ...session.configured }
-  for (const name of origin.fromEnvironment) delete inherited[name]
-  const options = { ...inherited, ...override }
+  const options = optionsOfDuplicate({ ...redis.options, ...session.configured }, origin.fromEnvironment, {
+    ...override,
+  })
   const make = (client as { [MAKE_DUPLICATE]?: (options: object) => object })[MAKE_DUPLICATE]
   return make ? make(options) : duplicateOf(Class, Redis, options)
 }

@@ -1,8 +1,10 @@
 import { configError, SwitchmasterError } from '../base/errors.js'
 import { hostVariableOf } from '../options/environment.js'
 import type { Values } from '../options/layers.js'
+import { exposesPassword } from '../options/overrides.js'
 import { resolve } from '../options/resolve.js'
 import type { Provenance, Resolved, ResolvedSentinel } from '../options/resolved.js'
+import { IN_CLEAR } from '../options/secrets.js'
 import type { Environment } from '../options/types.js'
 import { readVariables } from '../options/variables.js'
 import type { Flags } from './flags.js'
@@ -66,6 +68,12 @@ export const settle = (
     resolved = resolve([{ ...options, name, service }], place(flags, env), readFile)
   } catch (error) {
     throw inFlags(error, flags)
+  }
+  if (flags.sentinels !== undefined && resolved.kind === 'sentinel' && exposesPassword(resolved, { env, readFile })) {
+    throw configError(
+      `A password ${IN_CLEAR}, because --sentinels replaces REDIS_URL, which asks for TLS. Pass --url with ` +
+        'rediss+sentinel:// instead, or unset REDIS_URL.',
+    )
   }
   const warnings = (resolved.warnings ?? []).map((warning) => relabelText(warning, flags))
   return { ...resolved, provenance: relabel(resolved.provenance, labelsOf(flags)), warnings }

@@ -143,7 +143,7 @@ const attempt = async (target: Address, access: NodeAccess, cancel: AbortControl
 
 /** A replica client also tries doubtful replicas. If one is unreachable and none is up, the error is that it has none. */
 const explain = (cause: unknown, target: Address, { settings, watch }: NodeAccess): SwitchmasterError => {
-  const error = dataError(target, cause, diagnose(target, watch, cause, settings.advice), settings.advice)
+  const error = dataError(target, cause, diagnose(target, watch, settings, cause), settings.advice)
   if (error.code !== 'MASTER_UNREACHABLE' || settings.role !== 'slave' || settings.probesReplicas) return error
   return watch.replicas.some((replica) => healthOf(replica) === 'up')
     ? error

@@ -105,7 +105,11 @@ export class TopologyConnector extends AbstractConnector implements Follower, No
   get delay(): SwitchmasterError | undefined {
     const state = this.#state
     if (state.type === 'dialling')
-      return dataError(state.target, new Error('no reply yet'), diagnose(state.target, this.watch))
+      return dataError(
+        state.target,
+        new Error('no reply yet'),
+        diagnose(state.target, this.watch, this.access.settings),
+      )
     if (state.type !== 'resolving') return undefined
     return this.#whyNoTarget()
   }

@@ -14,6 +14,7 @@ import {
 import { mayBeUp } from '../sentinels/replica-health.js'
 import type { Role } from '../server/role.js'
 import type { MasterWatch } from '../topology/master-watch.js'
+import type { ClientSettings } from './settings.js'
 
 const AWAIT_FAILOVER = 'retrying until it returns or the sentinels replace it'
 
@@ -24,8 +25,8 @@ const AWAIT_FAILOVER = 'retrying until it returns or the sentinels replace it'
 export const diagnose = (
   address: Address,
   watch: MasterWatch,
+  { advice = GENERAL_ADVICE, usesTls }: Pick<ClientSettings, 'advice' | 'usesTls'>,
   cause?: unknown,
-  advice: Advice = GENERAL_ADVICE,
 ): string => {
   if (watch.tilted.length > 0) return `retrying; ${describeTilt(watch.tilted)}`
   const isDown =
@@ -35,7 +36,9 @@ export const diagnose = (
     watch.replicas.some((replica) => sameAddress(replica, address) && !mayBeUp(replica))
   if (isDown) return AWAIT_FAILOVER
   const cure = isReset(cause) ? `${MAY_REQUIRE_TLS}: ${advice('tls')}` : 'this process needs a route to it, or natMap'
-  return `${AWAIT_FAILOVER}; if they still report it as up after down-after-milliseconds, ${cure}`
+  // A server without TLS does not reply to a handshake.
+  const ofTls = usesTls && !isReset(cause) ? '; if it does not use TLS, set enableTLSForSentinelMode: false' : ''
+  return `${AWAIT_FAILOVER}; if they still report it as up after down-after-milliseconds, ${cure}${ofTls}`
 }
 
 /** Why a data node could not be used. `next` says what happens now, if the node has not refused a setting. */

@@ -40,6 +40,7 @@ export interface ClientSettings {
   /** Where a function of the program gives the user name and password. */
   readonly provided?: ProvidedCredentials | undefined
   readonly advice?: Advice
+  readonly usesTls?: boolean
   readonly clock: Clock
   readonly random: Random
   readonly dial: typeof dial
@@ -73,7 +74,7 @@ export const clientSettings = (
       ...(options.username ? { username: options.username } : {}),
       ...(options.password ? { password: options.password } : {}),
       // ioredis has put the certificates of a profile in the place of its name.
-      ...(options.tls && options.enableTLSForSentinelMode ? { tls: options.tls as ConnectionOptions } : {}),
+      ...(options.tls && options.enableTLSForSentinelMode !== false ? { tls: options.tls as ConnectionOptions } : {}),
     }
   },
   username: () => options.username,
@@ -82,6 +83,7 @@ export const clientSettings = (
     setting === 'password' && keeper.overridden
       ? 'check the credentials that were passed to auth()'
       : adviceFor(resolved, process.env)(setting),
+  usesTls: keeper.latest.tls !== undefined,
   clock: systemClock,
   random: Math.random,
   dial,

@@ -33,7 +33,7 @@ export const adviceFor =
     const [row, user] = [rowOf(setting), rowOf(USER_OF[setting])]
     const address = provenance[0]?.source
     const name = setting === 'tls' || setting === 'sentinelTLS' ? VARIABLES.ca : VARIABLES[setting]
-    const option = setting === 'tls' && !row ? 'the options tls and enableTLSForSentinelMode' : `the option ${setting}`
+    const option = `the option ${setting}`
     const home = isFromProgram(address) ? option : name
     // A URL can turn TLS on, but cannot hold a certificate.
     const isByScheme = name === VARIABLES.ca && row?.source === address && address !== 'options'

@@ -90,6 +90,7 @@ const OURS: Readonly<Record<string, KnownOption>> = {
   cache: BOOLEAN,
   credentials: OPTIONAL,
   sentinelCredentials: OPTIONAL,
+  plainSentinels: BOOLEAN,
 }
 
 const OTHERS: Readonly<Record<string, KnownOption>> = {

@@ -1,12 +1,13 @@
 import { isDeepStrictEqual } from 'node:util'
+import { configError } from '../base/errors.js'
 import { parseNatMap } from './address.js'
 import { DEFAULT_SERVICE, hostVariableOf, type OptionSources, unlessOff, VARIABLES, variable } from './environment.js'
 import { meaningOf } from './group.js'
 import { optionNamed, variableOf } from './known-options.js'
 import { isFromProgram, type Merged, placeOf } from './layers.js'
 import { isValues, valueAt } from './names.js'
-import type { Resolved } from './resolved.js'
-import { tlsFromEnvironment } from './secrets.js'
+import type { Resolved, ResolvedSentinel } from './resolved.js'
+import { IN_CLEAR, tlsFromEnvironment } from './secrets.js'
 import { isOff, lookUp, unquote } from './text.js'
 import type { Environment } from './types.js'
 import { parseUrl } from './url.js'
@@ -92,6 +93,18 @@ const hasSettingsOf = (url: string, { ioredis }: Resolved): boolean => {
   return 'sentinels' in values && hasTls && Object.entries(values).every(hasValue)
 }
 
+/**
+ * Whether a client that ignores `REDIS_URL` would send a password without the TLS that the URL asks for. A URL of a single
+ * server does not count, because it may belong to another client.
+ */
+export const exposesPassword = (resolved: ResolvedSentinel, environment: OptionSources): boolean => {
+  const { password, sentinelPassword, tls, enableTLSForSentinelMode } = resolved.ioredis
+  if (tls || enableTLSForSentinelMode === false) return false
+  if (!(password || sentinelPassword || resolved.credentials || resolved.sentinelCredentials)) return false
+  const url = orUnknown(() => parseUrl(variable(VARIABLES.url, environment)?.read() ?? '', VARIABLES.url))
+  return url !== 'unknown' && url.tls === true && 'sentinels' in url.values
+}
+
 const unusedUrl = (resolved: Resolved, merged: Merged, environment: OptionSources): string[] => {
   const name = nameInUse(VARIABLES.url, environment.env)
   const winner = merged.sources.get('sentinels')
@@ -104,10 +117,11 @@ const unusedUrl = (resolved: Resolved, merged: Merged, environment: OptionSource
   const cure = stepsToUseUrl(merged, environment.env)
   const lostTls =
     TLS_URL.test(url) && !resolved.ioredis.tls ? ` ${name} asks for TLS, but connections do not use TLS.` : ''
-  return [
+  const message =
     `${name} is ignored with all its settings, because ${service ? 'the option service' : winner} takes precedence.${lostTls} ` +
-      `To use the URL, ${cure}, or pass the URL to new Redis(). Otherwise unset ${name}.`,
-  ]
+    `To use the URL, ${cure}, or pass the URL to new Redis(). Otherwise unset ${name}.`
+  if (exposesPassword(resolved, environment)) throw configError(`A password ${IN_CLEAR}. ${message}`)
+  return [message]
 }
 
 const FOR_SENTINELS = ['name', 'natMap', 'sentinelUsername', 'sentinelPassword'] as const
@@ -167,7 +181,8 @@ const unusedZone = ({ values }: Merged, env: Environment): string[] => {
 
 /**
  * Finds the settings that lose to a different one. Two losses are deliberate and have no warning: that of the environment to
- * an address in the arguments, and that of the variables of Kubernetes to `REDIS_SENTINELS`.
+ * an address in the arguments, and that of the variables of Kubernetes to `REDIS_SENTINELS`. Throws `CONFIG_INVALID`
+ * if the loss of a URL's TLS would expose a password.
  */
 export const overrideWarnings = (resolved: Resolved, merged: Merged, from: OptionSources): string[] => {
   const isLocated = !isFromProgram(resolved.provenance[0]?.source)

@@ -17,6 +17,7 @@ import { resolveReads } from './reads.js'
 import { resolveResend } from './resend.js'
 import type { Resolved, ResolvedPlain, ResolvedSentinel, Secrets } from './resolved.js'
 import {
+  checkPasswordsEncrypted,
   providerIn,
   readSecrets,
   type SecretSources,
@@ -81,9 +82,10 @@ const readArguments = (passed: readonly unknown[]): Given => {
       throw configError(`Expected options, a URL, a port or a host in new Redis(...), got ${show(arg)}.`)
     }
   }
+  const said = merge([...layers, ...tlsOff])
   // Last, so that options which say more of TLS win, whichever side of the URL they stand on.
-  if (plainTls) layers.push({ source: 'URL', values: { tls: true } })
-  return { ...mapValues(merge([...layers, ...tlsOff]), meaningOf), tlsScheme, plainTls, fromUrl, warnings }
+  const merged = plainTls ? fillIn(said, { source: 'URL', values: { tls: true } }) : said
+  return { ...mapValues(merged, meaningOf), tlsScheme, plainTls, fromUrl, warnings }
 }
 
 const optionIn = <T>({ values, sources }: Merged, name: string): T =>
@@ -194,6 +196,7 @@ const resolveSentinel = (
     sentinelPassword: textSource('sentinelPassword', merged, environment),
     ...throughNatMap(tlsSources(merged, tlsScheme, environment), merged),
   } as SecretSources
+  checkPasswordsEncrypted(sources, merged)
   const secrets = readSecrets(sources)
   const sentinelCredentials = providerIn(merged, 'sentinelCredentials')
   return {
@@ -260,7 +263,7 @@ const interpret = (settings: Settings, env: Environment): Resolved => {
   if (!hasSentinels && isNamed(merged, 'port') && !values.path) {
     parsePort(values.port, `port (from ${merged.sources.get('port')})`, 6379)
   }
-  optionIn(merged, 'joinWrites')
+  for (const name of ['joinWrites', 'plainSentinels']) optionIn(merged, name)
   const behaviour = {
     timing: TIMING.resolve(unlessFalse(values.timing)),
     hasRoleTimeout: Object(values.timing).roleTimeoutMs !== undefined,

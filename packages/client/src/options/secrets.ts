@@ -82,25 +82,50 @@ export const providerIn = (
 
 type TlsSources = { readonly [K in 'tls' | 'sentinelTLS']?: Source<ConnectionOptions> | undefined }
 
-/** Each side uses its own option, else the environment, else `scheme`: a URL's scheme asks for TLS on both sides. */
+/**
+ * Each side uses its own option, else the environment, else `scheme`: a URL's scheme asks for TLS on both sides.
+ * For the data nodes, `enableTLSForSentinelMode` turns it off, or on with the default settings.
+ * For the sentinels, `plainSentinels` turns it off.
+ */
 export const tlsSources = (merged: Merged, scheme: boolean, environment?: OptionSources): TlsSources => {
   const { values, sources } = merged
   const fromEnvironment = environment && tlsFromEnvironment(environment)
   const option = (name: string): Source<ConnectionOptions> | undefined =>
     tlsFromOption(values[name], sources.get(name) ?? 'options')
   const fromScheme = scheme ? constant({}, sources.get('sentinels') ?? 'URL', 'scheme') : undefined
-  const both = fromEnvironment ?? fromScheme
-  const data = option('tls') ?? both
+  const fromSwitch = values.tls === false ? undefined : option('enableTLSForSentinelMode')
+  const data = option('tls') ?? fromEnvironment ?? fromScheme ?? fromSwitch
   const sentinels = option('sentinelTLS') ?? fromEnvironment ?? (scheme ? (option('tls') ?? fromScheme) : undefined)
   return {
-    tls: dataUsesTls(values.enableTLSForSentinelMode, both !== undefined) ? data : undefined,
-    sentinelTLS: sentinels,
+    tls: values.enableTLSForSentinelMode === false ? undefined : data,
+    sentinelTLS: values.plainSentinels === true ? undefined : sentinels,
   }
 }
 
-// In ioredis `tls` alone does nothing for a client that goes through sentinels, and a program may count on that.
-const dataUsesTls = (option: unknown, askedFor: boolean): boolean =>
-  option === undefined || option === null ? askedFor : Boolean(option)
+/** A part of every error that keeps a password from crossing the network without TLS. */
+export const IN_CLEAR = 'would be sent unencrypted'
+
+/** Throws `CONFIG_INVALID` if only one side uses TLS, and the other has a password without being declared plain. */
+export const checkPasswordsEncrypted = (sources: SecretSources, merged: Merged): void => {
+  const { values } = merged
+  // A file counts even while it is empty, because it is read again.
+  const hasPassword = Boolean(sources.password?.identity || providerIn(merged, 'credentials'))
+  const hasSentinelPassword = Boolean(sources.sentinelPassword?.identity || providerIn(merged, 'sentinelCredentials'))
+  const areSentinelsPlain = values.sentinelTLS === false || values.plainSentinels === true
+  if (sources.tls && !sources.sentinelTLS && hasSentinelPassword && !areSentinelsPlain) {
+    throw configError(
+      `TLS is on only for the data nodes, so the sentinels' password ${IN_CLEAR}. Set the option sentinelTLS, usually ` +
+        'to the same value as tls. If the sentinels do not use TLS, set plainSentinels: true.',
+    )
+  }
+  const isDataPlain = values.tls === false || values.enableTLSForSentinelMode === false
+  if (sources.sentinelTLS && !sources.tls && hasPassword && !isDataPlain) {
+    throw configError(
+      `TLS is on only for the sentinels, so the data nodes' password ${IN_CLEAR}. Set the option tls, usually to the ` +
+        'same value as sentinelTLS. If the data nodes do not use TLS, set enableTLSForSentinelMode: false.',
+    )
+  }
+}
 
 export const readSecrets = (sources: SecretSources): Secrets => {
   const secrets: { -readonly [K in keyof Secrets]: Secrets[K] } = {}

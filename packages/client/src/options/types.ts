@@ -268,6 +268,11 @@ export interface SwitchmasterOptions {
    */
   readonly sentinelCredentials?: CredentialsProvider | false | undefined
   /**
+   * Declares that the sentinels do not use TLS. A client with `tls` needs this to send them a password unencrypted.
+   * @default false
+   */
+  readonly plainSentinels?: boolean | undefined
+  /**
    * Which nodes serve read-only commands. See {@link ReadFrom}. {@link Redis.from} overrides it per call.
    * @default 'master'
    */

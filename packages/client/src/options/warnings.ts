@@ -13,14 +13,8 @@ interface Origin {
 
 const unusedTls = (resolved: Resolved, { merged: { values }, urlAsksForTls }: Origin): string[] => {
   const isOn = resolved.provenance.some(({ setting, value }) => setting === 'tls' && value !== 'off')
-  if (isOn || values.enableTLSForSentinelMode === false) return []
-  if (resolved.kind === 'sentinel' && (values.tls || values.enableTLSForSentinelMode)) {
-    return [
-      'Connections to the data nodes do not use TLS: with sentinels, TLS requires both tls and ' +
-        'enableTLSForSentinelMode: true. Set both, or use a rediss+sentinel:// URL.',
-    ]
-  }
-  return urlAsksForTls ? ['The URL asks for TLS, but the tls option turns it off. Remove one of them.'] : []
+  if (isOn || !urlAsksForTls || values.enableTLSForSentinelMode === false) return []
+  return ['The URL asks for TLS, but the tls option turns it off. Remove one of them.']
 }
 
 const suspectPasswords = ({ provenance, readSecrets }: Resolved): string[] =>

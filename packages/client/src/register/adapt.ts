@@ -3,6 +3,7 @@ import { meaningOf } from '../options/group.js'
 import { KIND_OF_OPTION, OWN_NAMES, optionNamed } from '../options/known-options.js'
 import { isValues } from '../options/names.js'
 import { resolve } from '../options/resolve.js'
+import { IN_CLEAR } from '../options/secrets.js'
 import { show } from '../options/show.js'
 import { isOff, readTextFile } from '../options/text.js'
 import { parseUrl } from '../options/url.js'
@@ -142,10 +143,15 @@ export const adapt = (args: readonly unknown[], context: Context): Adapted | str
   // ioredis 5 speaks RESP2 whatever its options say, and its reply transformers expect that.
   if (context.major === 5) wanted.protocol = 2
   const foreign: Members = { failover: overlay('failover', rest.failover, given.failover), ...ofWords }
-  if (problemWith(wanted) === undefined) return { args: argsWith(wanted), problems, foreign }
+  const refusal = problemWith(wanted)
+  // The copy would send the password that our client refuses to send, so that error has to reach the application.
+  if (refusal === undefined || refusal.includes(IN_CLEAR)) return { args: argsWith(wanted), problems, foreign }
 
   const unknown = Object.keys(wanted).filter((name) => !Object.hasOwn(KIND_OF_OPTION, name))
-  const optional = ['role', ...OWN_NAMES, ...unknown].filter((name) => name in wanted)
+  const optional = ['role', ...OWN_NAMES, ...unknown].filter(
+    // Leaving out `plainSentinels` would make the other options invalid.
+    (name) => name in wanted && name !== 'plainSentinels',
+  )
   const options = Object.fromEntries(Object.entries(wanted).filter(([name]) => !optional.includes(name)))
   const obstacle = problemWith(options)
   if (obstacle !== undefined) return urls.length > 0 ? { args: argsWith(wanted), problems, foreign } : obstacle

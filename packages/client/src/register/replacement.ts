@@ -57,8 +57,10 @@ export class Replacement {
     Original.createClient = (...args) => new Facade(...args)
     const duplicate = Original.prototype.duplicate as (override?: Members) => unknown
     Original.prototype.duplicate = function (this: { options: Members }, override?: Members) {
+      // The copy's default of false must not turn off the TLS that the override asks for.
+      const enableTLSForSentinelMode = this.options.enableTLSForSentinelMode || undefined
       return override?.sentinels || override?.standalone === true
-        ? new Facade({ ...this.options, ...override })
+        ? new Facade({ ...this.options, enableTLSForSentinelMode, ...override })
         : duplicate.call(this, override)
     }
     this.Facade = Facade

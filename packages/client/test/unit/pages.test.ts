@@ -99,6 +99,7 @@ describe('the table of client options', () => {
       joinWrites,
       credentials,
       sentinelCredentials,
+      plainSentinels: Reflect.get(inPod.ioredis, 'plainSentinels') ?? false,
       readFrom: reads.from,
       cache: inPod.cache ?? false,
       reads: { maxLagMs: reads.maxLagMs, maxLagBytes: reads.maxLagBytes, zone: reads.zone } satisfies Every<Reads>,

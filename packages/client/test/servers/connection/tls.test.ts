@@ -2,8 +2,8 @@ import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { checkServerIdentity, type PeerCertificate } from 'node:tls'
-import { type Options, Redis } from '@switchmaster/client'
-import { afterAll, beforeAll, expect, it, vi } from 'vitest'
+import { createPool, type Options, Redis } from '@switchmaster/client'
+import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest'
 import { until } from '../../../../e2e/src/base/wait.js'
 import { certify, makeCertificates } from '../../../../e2e/src/clusters/certificates.js'
 import { type LocalCluster, type LocalNode, startLocal } from '../../../../e2e/src/index.js'
@@ -44,15 +44,43 @@ it('sentinelTLS is for the sentinels, tls with enableTLSForSentinelMode for the 
   expect(redis.stream).toHaveProperty('encrypted', true)
 })
 
-it('tls alone, as in ioredis, does not encrypt the connection to the data nodes', async () => {
-  // With its own failover options, it does not share the knowledge that the previous client has reached the master.
-  await using redis = new Redis(options({ sentinelTLS: { ca }, tls: { ca }, failover: { promote: 'confirmed' } }))
+it('tls encrypts every connection to the data nodes, without enableTLSForSentinelMode', async () => {
+  const secure = options({ sentinelTLS: { ca }, tls: { ca } })
+  await using redis = new Redis(secure)
+  await using subscriber = redis.duplicate()
+  await using pool = createPool(secure)
+  // The servers have no other port than that for TLS.
+  expect(await redis.durable({ replicas: 1, timeoutMs: 20_000 }).set('key', '2')).toBe('OK')
+  expect(await redis.from('replica').get('key')).toBe('2')
+  expect(await subscriber.subscribe('news')).toBe(1)
+  expect(await pool.use((one) => one.ping())).toBe('PONG')
+})
+
+it('a copy of a client without TLS can turn it on with tls', async () => {
+  await using plain = new Redis(options({}))
+  const more = { sentinelTLS: { ca }, tls: { ca } }
+  await using duplicate = plain.duplicate(more)
+  await using copy = new Redis({ ...plain.options, ...more } as Options)
+  expect([await duplicate.ping(), await copy.ping()]).toEqual(['PONG', 'PONG'])
+})
+
+it("a duplicate with its own address keeps the environment's TLS for the passwords that it inherits", async () => {
+  vi.stubEnv('REDIS_SENTINELS', cluster.sentinelList)
+  vi.stubEnv('REDIS_TLS_CA', ca)
+  onTestFinished(() => void vi.unstubAllEnvs())
+  await using redis = new Redis({ ...secrets, lazyConnect: true })
+  await using duplicate = redis.duplicate({ sentinels: cluster.sentinels.map(placeOf) })
+  expect(await duplicate.ping()).toBe('PONG')
+})
+
+it('a data node without TLS gets no password, and the error names the option that declares it plain', async () => {
+  await using open = await startLocal({ replicas: 0, sentinels: 1, password: 'data-secret' })
+  const given = optionsFor(open, { password: 'data-secret', tls: {}, lazyConnect: true, connectTimeout: 500 })
+  await using redis = new Redis(given)
   errorsOf(redis)
-  // The sentinels have answered, the master takes nothing but TLS.
-  const error = await rejection(redis.connect())
-  expect(codeOf(error)).toBe('MASTER_UNREACHABLE')
-  expect(String(error)).toContain('set the options tls and enableTLSForSentinelMode')
-  expect(redis.topology.master).toEqual(placeOf(cluster.master))
+  expect(String(await rejection(redis.connect()))).toContain('set enableTLSForSentinelMode: false')
+  await using plain = new Redis({ ...given, enableTLSForSentinelMode: false, connectTimeout: 10_000 })
+  expect(await plain.ping()).toBe('PONG')
 })
 
 it('TLS at the sentinels, and none at the data nodes', async () => {
@@ -61,7 +89,11 @@ it('TLS at the sentinels, and none at the data nodes', async () => {
   await cluster.command(cluster.master, 'CONFIG', 'SET', 'port', plain)
   try {
     await using redis = new Redis(
-      options({ sentinelTLS: { ca }, natMap: { [`${host}:${port}`]: { host, port: plain } } }),
+      options({
+        sentinelTLS: { ca },
+        enableTLSForSentinelMode: false,
+        natMap: { [`${host}:${port}`]: { host, port: plain } },
+      }),
     )
     expect(await redis.ping()).toBe('PONG')
     expect(redis.stream).not.toHaveProperty('encrypted')
@@ -84,8 +116,8 @@ it('TLS at the data nodes, and none at the sentinels', async () => {
   expect(redis.stream).toHaveProperty('encrypted', true)
 })
 
-it('without sentinelTLS no sentinel that speaks TLS can be used', async () => {
-  await using redis = new Redis(options({ tls: { ca }, enableTLSForSentinelMode: true }))
+it('with plainSentinels, no sentinel that speaks TLS can be used', async () => {
+  await using redis = new Redis(options({ tls: { ca }, plainSentinels: true }))
   errorsOf(redis)
   expect(codeOf(await rejection(redis.connect()))).toBe('SENTINEL_UNREACHABLE')
 })

@@ -16,6 +16,7 @@ const OURS = [
   'cache',
   'credentials',
   'sentinelCredentials',
+  'plainSentinels',
 ]
 
 it('the page for those who come from ioredis names each of its options', () => {

@@ -157,10 +157,7 @@ describe('a warning', () => {
   const sentinels = [{ host: 's' }]
 
   it.each<[Record<string, string>, unknown[], RegExp]>([
-    [{}, [{ sentinels, tls: {} }], /do not use TLS/],
-    [{}, ['rediss://a', { sentinels }], /do not use TLS/],
-    [{}, ['redis+sentinel://a?enableTLSForSentinelMode=true'], /do not use TLS/],
-    [{}, ['rediss://a', { tls: null }], /turns it off/],
+    [{}, ['rediss://a', { tls: false }], /turns it off/],
     [{ REDIS_SENTINEL_SERVICE_HOST: 'a', REDIS_URL: 'rediss+sentinel://a' }, [], /REDIS_URL asks for TLS/],
     [{ REDIS_SENTINELS: 'a', REDIS_SENTINEL_PASSWORD: 'pw\n' }, [], /REDIS_SENTINEL_PASSWORD .* white space/],
   ])('is given for %j %j', (env, args, warning) => {
@@ -176,7 +173,7 @@ describe('a warning', () => {
   it('is emitted once for all clients', () => {
     const emit = vi.spyOn(process, 'emitWarning').mockImplementation(() => {})
     onTestFinished(() => emit.mockRestore())
-    for (const name of ['one', 'two']) new Redis({ sentinels, name, tls: {}, lazyConnect: true }).disconnect()
+    for (const db of [1, 2]) new Redis('rediss://a', { db, tls: false, lazyConnect: true } as never).disconnect()
     expect(emit.mock.calls).toEqual([
       [expect.stringContaining('TLS'), expect.objectContaining({ code: 'SWITCHMASTER_SUSPECT_SETTING' })],
     ])

@@ -1,4 +1,6 @@
 import { describe, expect, it } from 'vitest'
+import type { Flags } from '../../../src/cli/flags.js'
+import { settle } from '../../../src/cli/settings.js'
 import { PEM, resolveIn, sentinelIn, shownFor, sourceOf } from './support.js'
 
 const SENTINELS = { REDIS_SENTINELS: 's1' }
@@ -50,10 +52,50 @@ describe('TLS of the environment', () => {
 describe('TLS of the options', () => {
   const sentinels = [{ host: 's1' }]
 
-  it('needs enableTLSForSentinelMode for the data nodes, as in ioredis', () => {
-    const tls = { servername: 'x' }
-    expect(sentinelIn({}, { sentinels, tls }).readSecrets()).toEqual({})
-    expect(sentinelIn({}, { sentinels, tls, enableTLSForSentinelMode: true }).readSecrets()).toEqual({ tls })
-    expect(sentinelIn({}, { sentinels, sentinelTLS: tls }).readSecrets()).toEqual({ sentinelTLS: tls })
+  const tls = { servername: 'x' }
+  const login = { password: 'a', sentinelPassword: 'b' }
+  const provider = () => ({ password: 'a' })
+  const refusal = (text: string) =>
+    expect.objectContaining({ code: 'CONFIG_INVALID', message: expect.stringContaining(text) })
+
+  it.each<[unknown[], object]>([
+    [[{ sentinels, tls, password: 'a' }], { tls }],
+    [[{ sentinels, tls, sentinelTLS: tls, ...login }], { tls, sentinelTLS: tls }],
+    [[{ sentinels, enableTLSForSentinelMode: true }], { tls: {} }],
+    [['redis+sentinel://s1?enableTLSForSentinelMode=true'], { tls: {} }],
+    [['rediss://a', { sentinels }], { tls: {} }],
+    [['rediss://a', { tls: null }], { tls: {} }],
+    [[{ sentinels, sentinelTLS: tls, sentinelPassword: 'b' }], { sentinelTLS: tls }],
+    [[{ sentinels, tls, sentinelTLS: false, ...login }], { tls }],
+    [[{ sentinels, tls, plainSentinels: true, ...login }], { tls }],
+    [['rediss+sentinel://s1?plainSentinels=true', login], { tls: {} }],
+    [[{ sentinels, tls: false, sentinelTLS: tls, ...login }], { sentinelTLS: tls }],
+    [[{ sentinels, tls, sentinelTLS: tls, enableTLSForSentinelMode: false, ...login }], { sentinelTLS: tls }],
+    [[{ sentinels, tls: false, enableTLSForSentinelMode: true, ...login }], {}],
+  ])('%j encrypts with %j', (args, expected) => {
+    const resolved = resolveIn({}, ...args)
+    const { password: _, sentinelPassword: __, ...sides } = resolved.readSecrets()
+    expect([sides, resolved.warnings]).toEqual([expected, undefined])
+  })
+
+  it.each<[object, string]>([
+    [{ tls, sentinelPassword: 'b' }, 'plainSentinels: true'],
+    [{ tls, sentinelTLS: null, sentinelCredentials: provider }, 'plainSentinels: true'],
+    [{ enableTLSForSentinelMode: true, ...login }, 'plainSentinels: true'],
+    [{ sentinelTLS: tls, password: 'a' }, 'enableTLSForSentinelMode: false'],
+    [{ sentinelTLS: tls, credentials: provider }, 'enableTLSForSentinelMode: false'],
+  ])('%j is refused, because the other side has a password', (options, advice) => {
+    expect(() => resolveIn({}, { sentinels, ...options })).toThrow(refusal(advice))
+  })
+
+  it('protects a password of the environment too, even while its file is empty', () => {
+    const env = { ...SENTINELS, REDIS_SENTINEL_PASSWORD_FILE: '/p' }
+    expect(() => resolveIn({ env, files: { '/p': '' } }, { tls })).toThrow(refusal('sentinelTLS'))
+  })
+
+  it('refuses a password if another address displaces a REDIS_URL with TLS', () => {
+    const env = { REDIS_URL: 'rediss+sentinel://s1', REDIS_PASSWORD: 'a' }
+    expect(() => resolveIn({ env: { ...env, REDIS_SENTINEL_SERVICE_HOST: 's1' } })).toThrow(refusal('unencrypted'))
+    expect(() => settle({ sentinels: 's2' } as Flags, { env, readFile: () => '' })).toThrow(refusal('--url'))
   })
 })

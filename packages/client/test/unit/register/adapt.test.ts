@@ -146,3 +146,9 @@ it("reads ioredis' own switches as ioredis does, and adds no default that confli
   })
   expect(adapted(['redis+sentinel://s1/main/3?resend=safe'], { db: 2 }).warnings).toBeUndefined()
 })
+
+it('does not leave a client to ioredis that would send a password unencrypted', () => {
+  const given = [{ sentinels, tls: {}, sentinelPassword: 'secret' }]
+  expect(() => adapted(given)).toThrow('Set the option sentinelTLS')
+  expect(adapted(given, { plainSentinels: true }).readSecrets()).toEqual({ tls: {}, sentinelPassword: 'secret' })
+})
