@@ -41,7 +41,8 @@ it("a declared user can read neither another's marker nor its holding list", asy
   expect(await owners()).toEqual(['blue', 'default', 'green'])
   const marker = (await stage.markers()).find((key) => key.includes(':blue:')) as string
   const popped = blue.blpop('app:jobs', 10)
-  await stage.until('the pop', async () => String(await stage.ask('CLIENT', 'LIST')).includes('cmd=blmove'))
+  // On Redis 6.2, a restricted user waits without a holding list.
+  await stage.until('the pop', async () => /cmd=bl(move|pop)/.test(String(await stage.ask('CLIENT', 'LIST'))))
   await green.rpush('app:jobs', 'job')
   expect(await popped).toEqual(['app:jobs', 'job'])
   const list = holdingListFor({ name: 'blpop', args: ['app:jobs', 10] }, { key: marker, ttlMs: 1 }).pop.args[0]
