@@ -85,7 +85,7 @@ test('the documented install changes every password under a durable client', { t
     return redis.on('error', () => {})
   }
   let redis = application(old)
-  const writers = startWriters({ write: async (id) => void (await redis.rpush('ids', id)), count: 4, pauseMs: 5 })
+  const writers = startWriters({ write: async (id) => void (await redis.rpush('ids', id)), count: 4, restMs: 5 })
   onTestFinished(async () => void (await writers.stop()))
   const restartAll = async (passwords: typeof old, alternates?: typeof old) => {
     const master = (await servers.master())?.name.at(-1)
