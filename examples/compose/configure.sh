@@ -141,13 +141,16 @@ check_passwords() {
   done
 }
 
+# hashed PASSWORD: prints its ACL rule. A server prints a line that it refuses, so that must not show the password.
+hashed() { printf '#%s' "$(printf %s "$1" | sha256sum | cut -d ' ' -f 1)"; }
+
 # alternate_of VARIABLE: prints the ACL rule for a second password, which a server accepts during a rotation.
 alternate_of() {
   local alternate
   alternate=$(printenv "$1_ALT") || :
   [ -n "$alternate" ] || return 0
   [ -n "$(printenv "$1")" ] || fail "$1_ALT is set, but $1 is not."
-  printf ' %s' "$(quoted ">$alternate")"
+  printf ' %s' "$(hashed "$alternate")"
 }
 
 # declares PATTERN: succeeds if the template has a line that begins with these words.
@@ -155,24 +158,26 @@ declares() { printf '%s\n' "$template" | tr -d "\"'" | grep -qE "^$1( |\$)"; }
 
 # user_lines: a user of scripts/users.sh exists if REDIS_NAME_PASSWORD is set.
 user_lines() {
-  local users name origin rules variable secret alternate
+  local table name origin rules variable secret alternate
   [ -f "$folder/users" ] || env | grep -v '^REDIS_SENTINEL_PASSWORD=' | grep -q '^REDIS_[A-Z0-9_]*_PASSWORD=' || return 0
-  users=$(sh "$folder/scripts/users.sh" "$kind" "$folder/users" 2>&1) || fail "$users"
+  table=$(sh "$folder/scripts/users.sh" "$kind" "$folder/users" 2>&1) || fail "$table"
   while read -r name origin rules; do
     variable=REDIS_$(printf %s "$name" | tr 'a-z-' 'A-Z_')_PASSWORD
     alternate=$(alternate_of "$variable") || exit
     secret=$(printenv "$variable") || [ "$origin" = declared ] || continue
     [ -n "$secret" ] || fail "$variable is empty. Set it to the password of the user $name."
-    ! declares "[Uu][Ss][Ee][Rr] $name" || fail "$kind.conf declares the user $name too. Remove that line, or $variable."
-    ! declares '[Aa][Cc][Ll][Ff][Ii][Ll][Ee]' || fail "$kind.conf has an aclfile, which excludes other users. Declare $name there, and remove $variable."
-    printf 'user %s on %s%s %s\n' "$name" "$(quoted ">$secret")" "$alternate" "$rules"
+    if declares "([Uu][Ss][Ee][Rr] $name|[Aa][Cc][Ll][Ff][Ii][Ll][Ee])"; then
+      log "WARNING: your line 'user $name' or your aclfile applies instead of $variable and that user's shipped rules."
+    else
+      printf 'user %s on %s%s %s\n' "$name" "$(hashed "$secret")" "$alternate" "$rules"
+    fi
   done <<EOF
-$users
+$table
 EOF
 }
 
 print_inputs() {
-  user_lines
+  printf '%s\n' "$users"
   if [ "$kind" = sentinel ]; then
     hook
     printf '%s\n' "$template"
@@ -186,7 +191,7 @@ print_inputs() {
 
 # merge: reads the inputs, a line "---" and the saved file, and prints the new file.
 merge() {
-  ALTERNATE=$alternate VERSION=${version%% sha=*} LOG_PREFIX=$log_prefix LC_ALL=C awk -v is_new="$is_new" -v kind="$kind" -v master_name="$master_name" '
+  USERS=$users ALTERNATE=$alternate VERSION=${version%% sha=*} LOG_PREFIX=$log_prefix LC_ALL=C awk -v is_new="$is_new" -v kind="$kind" -v master_name="$master_name" '
     function report(text) { if (!is_new) print ENVIRON["LOG_PREFIX"], text | "cat >&2" }
     function bare(text) { gsub(/^["\047]|["\047]$/, "", text); return text }
     function take_word(word) { match(value, /^[^ \t]*/); word = substr(value, 1, RLENGTH); sub(/^[^ \t]*[ \t]*/, "", value); return bare(word) }
@@ -300,6 +305,8 @@ merge() {
       wanted["requirepass"] = wanted["requirepass"] ENVIRON["ALTERNATE"]
       if (ENVIRON["ALTERNATE"] != "" && !("user default" in saved || "user default" in wanted || "aclfile" in wanted))
         lines[++line_count] = "user default on \">" password "\"" ENVIRON["ALTERNATE"] " ~* &* +@all"
+      # Redis 7.0 saves a category as its single commands, which would deny the users those of a later version.
+      for (key in wanted) if (key ~ /^user / && index("\n" ENVIRON["USERS"], "\n" key " ")) wanted[key] = wanted[key] " " server
       # SENTINEL SET cannot bring back a script after SENTINEL REMOVE, and a file without a record may have the hook.
       hook = "sentinel notification-script " master_name
       if (!(hook in saved) || (last_server == "" && saved[hook] ~ /failover-hook\.sh$/)) applied[hook] = "unknown"
@@ -338,6 +345,7 @@ if [ "$kind" = sentinel ]; then
   template=$(with_master_name)
   [ "$is_new" = 0 ] || check_master_name
 fi
+users=$(user_lines)
 inputs=$(print_inputs)
 [ "$is_new" = 0 ] || saved=$(first_role)
 merged=$(printf '%s\n' "$inputs" --- "$saved" | merge)

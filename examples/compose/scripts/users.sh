@@ -18,7 +18,7 @@ check_channel() {
   esac
   # shellcheck disable=SC2194,SC2254 # the pattern is the variable
   case __sentinel__:hello in
-    $pattern) fail "the rule $2 lets the user $1 publish on __sentinel__:hello, and so replace the master. Name its channels, or write CHANNELS for all others." ;;
+    $pattern) fail "the rule $2 lets the user $1 publish on __sentinel__:hello, and so replace the master. Name its channels, or write CHANNELS for those of all applications." ;;
   esac
 }
 
@@ -38,7 +38,12 @@ check_declarations() {
     esac
     for rule in $rules; do
       case $rule in
+        *[\"\']*) fail "the rules of the user $name have quotes. Write them without." ;;
         [Nn][Oo][Pp][Aa][Ss][Ss] | [Rr][Ee][Ss][Ee][Tt] | [\>\<\#!]*) fail "the rules of the user $name set a password, or have a comment. Leave that out." ;;
+      esac
+      case $servers/$name/$rule/$rules in
+        *resetkeys*) ;;
+        redis/program/[~%]*) fail "the user program has all keys already. Write resetkeys before $rule, or declare another user." ;;
       esac
       rule=${rule#\(}
       [ "$servers" = sentinel ] || check_channel "$name" "${rule%\)}"

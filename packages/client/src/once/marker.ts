@@ -49,6 +49,8 @@ export class Marker {
   isContested = false
   /** The last position at which the marker was replaced, by a change of the database or a flush. */
   exactFrom = 0
+  /** The last position before the key got its present name. */
+  renamedAt = 0
   /** The position of the last write whose reply has been delivered. */
   delivered = 0
   /** That of the last pop that has waited. It outlasts the pop, because the next master can have an earlier state. */
@@ -81,6 +83,7 @@ export class Marker {
   /** Takes a new key among those of the current user. The previous key is left to expire. */
   rename(): void {
     this.#owner = this.user
+    this.renamedAt = this.#position
     this.key = `${this.prefix}${randomUUID()}`
     this.encodedKey = encodeWord(this.key)
     this.#watch = encode('watch', this.key)

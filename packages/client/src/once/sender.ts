@@ -507,11 +507,14 @@ export class Sender {
   }
 
   #applyVerdict(entry: Entry): Verdict['type'] | undefined {
-    const { delivery, recorder, wire } = this.#parts
+    const { delivery, recorder, wire, marker } = this.#parts
     const { link } = this.chain
     if (link === undefined) return undefined
     const { command, kind } = entry
-    const verdict = judge(entry, entry.earlier as Doubt, link.progress, this.server)
+    const doubt = entry.earlier as Doubt
+    // A marker that has a new name is not missing because it has expired.
+    const mayOutliveMarker = doubt.mayOutliveMarker === true && doubt.position > marker.renamedAt
+    const verdict = judge(entry, { ...doubt, mayOutliveMarker }, link.progress, this.server)
     const ticket = kind === 'message' || (kind === 'read' && !this.isDurableRead(command)) ? 0 : link.ticket
     entry.requeue()
     switch (verdict.type) {

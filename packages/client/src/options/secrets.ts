@@ -112,9 +112,9 @@ export const checkPasswordsEncrypted = (sources: SecretSources, merged: Merged):
   const hasPassword = Boolean(sources.password?.identity || providerIn(merged, 'credentials'))
   const hasSentinelPassword = Boolean(sources.sentinelPassword?.identity || providerIn(merged, 'sentinelCredentials'))
   const areSentinelsPlain = values.sentinelTLS === false || values.plainSentinels === true
-  if (sources.tls && !sources.sentinelTLS && hasSentinelPassword && !areSentinelsPlain) {
+  if ((sources.tls || values.tls) && !sources.sentinelTLS && hasSentinelPassword && !areSentinelsPlain) {
     throw configError(
-      `TLS is on only for the data nodes, so the sentinels' password ${IN_CLEAR}. Set the option sentinelTLS, usually ` +
+      `TLS is set only for the data nodes, so the sentinels' password ${IN_CLEAR}. Set the option sentinelTLS, usually ` +
         'to the same value as tls. If the sentinels do not use TLS, set plainSentinels: true.',
     )
   }

@@ -31,15 +31,17 @@ test('pods wait while a password is empty, and their users follow the Secret', a
   await expect(askAs(sentinel, 'listener', PASSWORD, 'SENTINEL REMOVE mymaster')).rejects.toThrow('NOPERM')
   expect(await askAs(node, 'own', 'own', 'PING')).toBe('PONG')
   expect(node.output()).toContain("your line 'user own' applies")
-  expect(node.output()).toContain('the user billing does not exist until')
+  expect(node.output()).toContain('the user billing is disabled until')
 
+  await expect(askAs(node, 'billing', PASSWORD, 'PING')).rejects.toThrow()
   setKey('billing', `${PASSWORD}\n`)
   setKey('program', 'next')
-  for (const pod of [node, sentinel]) await logged(pod, 'added the user billing')
+  await logged(node, 'using the new billing-password')
+  // A sentinel's first round can come after this change, and logs nothing.
+  await expect.poll(() => askAs(sentinel, 'billing', PASSWORD, 'PING'), { timeout: 30_000 }).toBe('PONG')
   await logged(node, 'using the new program-password')
   expect(await askAs(node, 'billing', `${PASSWORD}\n`, 'GET billing:key')).toBe(null)
   await expect(askAs(node, 'billing', PASSWORD, 'GET key')).rejects.toThrow('NOPERM')
-  expect(await askAs(sentinel, 'billing', PASSWORD, 'PING')).toBe('PONG')
   for (const password of [PASSWORD, 'next']) expect(await askAs(node, 'program', password, 'PING')).toBe('PONG')
 
   await restarted(node)

@@ -115,7 +115,7 @@ sentinel_conf() {
   if [ -n "$sentinel_secret" ]; then
     printf 'requirepass %s\nsentinel sentinel-pass %s\n' "$(quoted "$sentinel_secret")" "$(quoted "$sentinel_secret")"
   fi
-  for_each_user user_setting
+  user_settings
   ! uses_hostnames "$1" || printf 'sentinel resolve-hostnames yes\nsentinel announce-hostnames yes\n'
   announced=$(address_of "$SELF")
   printf 'sentinel announce-ip %s\nsentinel announce-port %s\n' "${announced%:*}" "${announced##*:}"

@@ -85,3 +85,16 @@ it.each([
   expect(await redis.incr('app:n')).toBe(3)
   await stage.until('the new marker', async () => (await owners()).includes(next))
 })
+
+it('a pop that has waited for long is not retried if its marker belongs to the previous user', async (ctx) => {
+  if (String(await stage.ask('INFO', 'server')).includes('redis_version:6.'))
+    ctx.skip('Redis 6.2 runs no pop of a restricted user in a batch')
+  const redis = await stage.client(as('blue', { marker: { ttlMs: 10_000 } }))
+  const pop = result(redis.blpop('app:jobs', 0))
+  await stage.blocked()
+  const [marker = ''] = await stage.markers()
+  await stage.until('half of its time to pass', async () => Number(await stage.ask('PTTL', marker)) < 4500)
+  const meanwhile = async () => Object.assign(redis.options, { username: 'green' })
+  await stage.loseReplies(() => stage.ask('RPUSH', 'app:jobs', 'first', 'second'), { meanwhile })
+  expect(await pop).toBe(UNKNOWN)
+})

@@ -83,6 +83,8 @@ describe('TLS of the options', () => {
     [{ tls, sentinelTLS: null, sentinelCredentials: provider }, 'plainSentinels: true'],
     [{ enableTLSForSentinelMode: true, ...login }, 'plainSentinels: true'],
     [{ sentinelTLS: tls, password: 'a' }, 'enableTLSForSentinelMode: false'],
+    [{ tls, enableTLSForSentinelMode: false, sentinelPassword: 'a' }, 'plainSentinels'],
+    [{ sentinels: [{ host: 's1', tls }], sentinelPassword: 'a' }, 'sentinelTLS'],
     [{ sentinelTLS: tls, credentials: provider }, 'enableTLSForSentinelMode: false'],
   ])('%j is refused, because the other side has a password', (options, advice) => {
     expect(() => resolveIn({}, { sentinels, ...options })).toThrow(refusal(advice))

@@ -243,7 +243,7 @@ is_locked_out() {
 # rotate_passwords: does nothing while the Secret is unchanged.
 rotate_passwords() {
   local unfit='' key new old
-  for_each_user allow_password
+  update_users
   for key in password sentinel-password; do
     read_line "$AUTH_DIR/$key" && new=$REPLY
     load_secret "$key" && old=$REPLY

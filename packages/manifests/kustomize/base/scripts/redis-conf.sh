@@ -14,7 +14,7 @@ redis_conf() {
   echo "replica-priority $2"
   secret=$(read_secret password)
   [ -z "$secret" ] || printf 'requirepass %s\nmasterauth %s\n' "$(quoted "$secret")" "$(quoted "$secret")"
-  for_each_user user_setting
+  user_settings
   settings | memory_settings
   # With fewer than three pods the loss of one would stop the writes.
   [ "$REPLICAS" -ge 3 ] || echo "min-replicas-to-write 0"

@@ -305,13 +305,28 @@ test('an empty password, or a user that cannot be created, is refused and change
     [attempt({ REDIS_PROGRAM_PASSWORD_ALT: 'secret' }), 'but REDIS_PROGRAM_PASSWORD is not'],
     [attempt({}, '', 'redis billing'), 'REDIS_BILLING_PASSWORD is empty'],
     [attempt({}, '', 'redis program &*'), '__sentinel__:hello'],
-    [attempt(program, 'user program on >own'), 'declares the user program too'],
-    [attempt(program, 'aclfile users.acl'), 'has an aclfile'],
   ] as const)
     expect({ status, stderr }).toEqual({ status: 2, stderr: expect.stringContaining(reason) })
   expect(read(node.file)).toBe(before)
 
+  for (const line of ['user program on >own', 'aclfile users.acl']) {
+    expect(attempt(program, line)).toMatchObject({ status: 0, stderr: expect.stringContaining('applies instead') })
+    expect(read(node.file)).not.toContain('+@scripting')
+  }
   expect(attempt({ REDIS_SENTINEL_PASSWORD: '', SWITCHMASTER_AUTH: 'redis' }).status).toBe(0)
   expect(attempt({ REDIS_PASSWORD: '', SWITCHMASTER_AUTH: 'none' }).status).toBe(0)
   expect(read(node.file)).toContain('requirepass ""')
+})
+
+test('a shipped user gets its rules again on another server version, whose categories can have more commands', async () => {
+  await using servers = new Servers()
+  const node = await startConfigured(servers, 'redis')
+  node.env.REDIS_PROGRAM_PASSWORD = 'secret'
+  await node.restart()
+  await node.ask('CONFIG REWRITE')
+  expect(node.configure()).toBe('')
+  const upgraded = join(servers.folder, 'upgraded')
+  writeFileSync(upgraded, '#!/bin/sh\necho Redis server v=99.0.0\n', { mode: 0o755 })
+  node.env.SWITCHMASTER_SERVER = upgraded
+  expect(node.configure()).toContain('replaced user program')
 })

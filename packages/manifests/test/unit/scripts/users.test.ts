@@ -20,7 +20,7 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
   test("a declared user has an application's commands, and only its own keys and markers", () => {
     const rules = rulesOf('billing', 'redis-7', '# a comment\n\nredis billing ~billing:*\nredis billing +keys')
     expect(rules?.match(/~\S+/g)).toEqual(['~switchmaster:once:billing:*', '~billing:*'])
-    expect(rules).toMatch(/^-@all .* \+keys$/)
+    expect(rules).toMatch(/^-@all .* -georadius -georadiusbymember .* \+keys$/)
     expect(rulesOf('billing', 'sentinel', 'redis billing')).toBeUndefined()
     expect(rulesOf('billing', 'sentinel', 'sentinel billing')).toBe(rulesOf('listener', 'sentinel'))
   })
@@ -39,6 +39,9 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
       '__sentinel__:hello',
     ]),
     ...['nopass', 'NOPASS', '>secret', '#abc', '# a comment'].map((rule) => [`redis billing ${rule}`, 'password']),
+    ['redis billing "&*"', 'quotes'],
+    ["redis billing '&*'", 'quotes'],
+    ['redis program ~shop:*', 'resetkeys'],
     ['user billing', 'Write redis or sentinel'],
     ['redis', 'lowercase'],
     ['redis Billing', 'lowercase'],
