@@ -60,7 +60,10 @@ test('programs move to a new cluster, and back, and there again, and lose no wri
   const password = 'old'
   await using old = await startLocal({ replicas: 1, sentinels: 3, downAfterMs: 1500, network: 'proxied', password })
   const [sentinel] = old.sentinels as readonly Address[] as [Address]
-  await using cluster = await ScriptedCluster.prepare({ join: `${sentinel.host}:${sentinel.port}` }, password)
+  await using cluster = await ScriptedCluster.prepare(
+    { join: `${sentinel.host}:${sentinel.port}`, auth: 'redis' },
+    password,
+  )
   await writeFile(join(cluster.auth, 'sentinel-password'), '')
   await using redis = new Redis(optionsFor(old, { password }))
   redis.on('error', () => {})

@@ -109,7 +109,8 @@ export class ScriptedCluster implements AsyncDisposable {
     scripts = join(BASE, 'scripts'),
   ): Promise<ScriptedCluster> {
     const folder = mkdtempSync(join(tmpdir(), 'switchmaster-scripts-'))
-    return new ScriptedCluster(folder, await unassignedPorts(9), more, password, scripts)
+    const auth = password === '' ? 'none' : 'all'
+    return new ScriptedCluster(folder, await unassignedPorts(9), { auth, ...more }, password, scripts)
   }
 
   /** Changes the Secret, both keys of it: pods see it at once, and those that start from now on have it. */

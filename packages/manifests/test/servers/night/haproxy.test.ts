@@ -60,6 +60,7 @@ test('HAProxy takes a changed password in before the servers or after them, and 
 }, async (context) => {
   if (!HAPROXY) return context.skip('haproxy is not installed')
   await using cluster = await ScriptedCluster.prepare({}, PRINTABLE)
+  writeFileSync(join(cluster.auth, 'program-password'), 'of the application')
   for (const pod of cluster.pods) pod.start()
   const master = await cluster.healthy()
   // With the newline that a Secret has which was made from a file.
@@ -71,6 +72,10 @@ test('HAProxy takes a changed password in before the servers or after them, and 
   const held = new Link({ host, port: proxy.port, password: PRINTABLE })
   context.onTestFinished(() => held.drop())
   const id = await held.ask('CLIENT', 'ID')
+  const application = new Link({ host, port: proxy.port })
+  context.onTestFinished(() => application.drop())
+  await application.ask('AUTH', 'program', 'of the application')
+  const applicationId = await application.ask('CLIENT', 'ID')
 
   const undisturbed = async (): Promise<void> => {
     // Checks that pass leave no word. Two that fail take less than this.
@@ -78,6 +83,8 @@ test('HAProxy takes a changed password in before the servers or after them, and 
     await wait('some checks', async () => (await master.uptime()) >= since + 4)
     expect(proxy.down()).toEqual(replicas)
     expect(await held.ask('CLIENT', 'ID')).toBe(id)
+    expect(await application.ask('SET', 'through', 'it')).toBe('OK')
+    expect(await application.ask('CLIENT', 'ID')).toBe(applicationId)
   }
   const changes = (): number => proxy.output().split('using the new').length
   const mount = async (password: string): Promise<void> => {
