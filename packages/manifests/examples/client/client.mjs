@@ -1,8 +1,9 @@
 // Writes a number every few milliseconds, and logs failover events, acknowledged writes and the highest latency.
 import { Redis } from '@switchmaster/client'
 
-// The addresses and passwords come from the environment of the pod.
-const redis = new Redis({ durable: true })
+// The addresses and passwords come from the environment of the pod. A cluster without passwords has no users either.
+const users = process.env.REDIS_PASSWORD ? { username: 'program', sentinelUsername: 'listener' } : {}
+const redis = new Redis({ durable: true, ...users })
 redis.on('error', (error) => console.log(`error: ${error.message}`))
 
 const { topology } = redis

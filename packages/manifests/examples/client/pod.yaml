@@ -15,8 +15,11 @@ spec:
       image: switchmaster-example:1
       imagePullPolicy: IfNotPresent
       env:
-        - { name: REDIS_PASSWORD, valueFrom: { secretKeyRef: { name: redis-auth, key: password } } }
-        - { name: REDIS_SENTINEL_PASSWORD, valueFrom: { secretKeyRef: { name: redis-auth, key: sentinel-password } } }
+        # The keys are optional, because the Secret of a cluster without authentication lacks them.
+        - name: REDIS_PASSWORD
+          valueFrom: { secretKeyRef: { name: redis-auth, key: program-password, optional: true } }
+        - name: REDIS_SENTINEL_PASSWORD
+          valueFrom: { secretKeyRef: { name: redis-auth, key: listener-password, optional: true } }
       securityContext:
         allowPrivilegeEscalation: false
         readOnlyRootFilesystem: true

@@ -44,7 +44,10 @@ const GROUPS: readonly FlagGroup[] = [
       ['--failover-timeout-ms <time>', "Sentinel's failover-timeout (default: 10000)"],
       ['--failover-hook <boolean>', 'whether the sentinels run the failover hook (default: true)'],
       ['--redis-conf <file>', 'additional lines for redis.conf'],
-      ['--secret <name>', 'an existing Secret with the keys password and sentinel-password'],
+      [
+        '--secret <name>',
+        'an existing Secret with the keys password, sentinel-password, program-password and listener-password',
+      ],
       ['--storage-size <size>', 'the size of each Redis volume, such as 10Gi'],
       ['--storage-class <name>', 'the StorageClass of all volumes'],
       ['--label <key=value>', 'a label for every object; may be repeated', 'repeatable'],
@@ -82,6 +85,11 @@ const GROUPS: readonly FlagGroup[] = [
     flags: [['--dry-run', 'print the steps without changing anything']],
   },
   {
+    heading: 'Options of forward',
+    commands: ['forward'],
+    flags: [['--admin', "use the administrators' passwords instead of the applications' users"]],
+  },
+  {
     heading: 'Options of recover',
     commands: ['recover'],
     flags: [['--accept-data-loss', 'promote the best reachable pod, and give up what it lacks']],
@@ -102,7 +110,7 @@ const GROUPS: readonly FlagGroup[] = [
 
 const DESCRIPTION = `Installs and operates a Redis Sentinel cluster on Kubernetes.
 
-Passwords are read from REDIS_PASSWORD and REDIS_SENTINEL_PASSWORD. If neither is set, apply generates one for a new cluster, and rendered pods wait for the Secret redis-auth.
+The administrators' passwords are read from REDIS_PASSWORD and REDIS_SENTINEL_PASSWORD. If neither is set, apply generates one for a new cluster, and rendered pods wait for the Secret redis-auth. The applications' passwords are derived from them, or read from REDIS_PROGRAM_PASSWORD and REDIS_LISTENER_PASSWORD.
 
 A time may have a unit: 500ms, 90s, 5m. Without one, --timeout is in seconds and other times are in milliseconds.
 

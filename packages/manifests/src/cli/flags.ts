@@ -36,6 +36,7 @@ export interface Order {
   readonly timeoutMs: number | undefined
   readonly dryRun: boolean
   readonly acceptDataLoss: boolean
+  readonly admin: boolean
 }
 
 /** What is to be done. */
@@ -70,7 +71,10 @@ type TextOption =
 type Values = Partial<
   Record<TextOption, string> &
     Record<'overlay' | 'label', string[]> &
-    Record<'classic' | 'password' | 'createNamespace' | 'wait' | 'volumes' | 'dryRun' | 'acceptDataLoss', boolean>
+    Record<
+      'classic' | 'password' | 'createNamespace' | 'wait' | 'volumes' | 'dryRun' | 'acceptDataLoss' | 'admin',
+      boolean
+    >
 >
 
 class Misuse extends Error {}
@@ -128,7 +132,7 @@ const givenFlags = (root: Command, command: Command): string[] =>
 const requestOf = (root: Command, chosen: Command, environment: NodeJS.ProcessEnv): Request => {
   const values = root.opts<Values>()
   const given = givenFlags(root, chosen)
-  const { namespace, name, kubeconfig, context, dryRun = false, acceptDataLoss = false } = values
+  const { namespace, name, kubeconfig, context, dryRun = false, acceptDataLoss = false, admin = false } = values
   const timeoutMs = timeout(values.timeout)
   const command = chosen.name()
   if (isOperation(command))
@@ -145,6 +149,7 @@ const requestOf = (root: Command, chosen: Command, environment: NodeJS.ProcessEn
         timeoutMs,
         dryRun,
         acceptDataLoss,
+        admin,
       },
     }
   if (!values.password && (environment.REDIS_PASSWORD || environment.REDIS_SENTINEL_PASSWORD || values.secret))
@@ -172,6 +177,8 @@ const requestOf = (root: Command, chosen: Command, environment: NodeJS.ProcessEn
       : {
           password: environment.REDIS_PASSWORD || undefined,
           sentinelPassword: environment.REDIS_SENTINEL_PASSWORD || undefined,
+          programPassword: environment.REDIS_PROGRAM_PASSWORD || undefined,
+          listenerPassword: environment.REDIS_LISTENER_PASSWORD || undefined,
         }),
   }
   return {

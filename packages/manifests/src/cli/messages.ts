@@ -18,6 +18,8 @@ const TYPED: Readonly<Record<Exclude<keyof RenderOptions, 'patches'>, string>> =
   noPassword: '--no-password',
   password: 'REDIS_PASSWORD',
   sentinelPassword: 'REDIS_SENTINEL_PASSWORD',
+  programPassword: 'REDIS_PROGRAM_PASSWORD',
+  listenerPassword: 'REDIS_LISTENER_PASSWORD',
   secret: '--secret',
   storageSize: '--storage-size',
   storageClass: '--storage-class',

@@ -8,6 +8,7 @@ import { type Connection, connect, create, isMissing, request } from './connecti
 import { failuresOf } from './failures.js'
 import { findGrowths, rehearsal, release } from './growth.js'
 import { notifyLastPod, setThatShrinksToOne } from './last-pod.js'
+import { checkLivePasswords } from './live-passwords.js'
 import { makePassword } from './make-password.js'
 import { FIELD_MANAGER, marked } from './managed.js'
 import { checkMemory } from './memory.js'
@@ -103,9 +104,11 @@ export const apply = async (kubeConfig: KubeConfig, options: ApplyOptions = {}):
     await checkStorageClasses(connection, objects, signal)
     for (const message of [...warnings, ...(await checkMemory(connection, namespace, objects, signal))])
       onProgress({ type: 'warning', message })
-    if (await hasNamespace(connection, namespace, signal))
+    if (await hasNamespace(connection, namespace, signal)) {
       await checkSurroundings(connection, namespace, options, objects, signal)
-    else {
+      for (const message of await checkLivePasswords(connection, namespace, objects, signal))
+        onProgress({ type: 'warning', message })
+    } else {
       if (!createNamespace)
         throw new ManifestsError(
           'NAMESPACE_MISSING',

@@ -8,7 +8,13 @@ import { REFUSALS } from './refusals.js'
 type Data = Readonly<Record<string, string>>
 
 /** What a Secret holds, as text. Of `stringData` and `data` the former wins, as in Kubernetes. */
-const textsOf = ({ data = {}, stringData = {} }: { readonly data?: Data; readonly stringData?: Data }): Data => ({
+export const textsOf = ({
+  data = {},
+  stringData = {},
+}: {
+  readonly data?: Data
+  readonly stringData?: Data
+}): Data => ({
   ...Object.fromEntries(
     Object.entries(data).map(([key, value]) => [key, Buffer.from(value, 'base64').toString('utf8')]),
   ),
@@ -20,7 +26,7 @@ export const passwordComesOrGoes = (before: Data, after: Data): boolean =>
   ['password', 'sentinel-password'].some((key) => !before[key]?.trim() !== !after[key]?.trim())
 
 /** The Secret from which the pods of a set have their passwords. */
-const secretOf = ({ spec }: Pick<V1StatefulSet, 'spec'>): string | undefined =>
+export const secretOf = ({ spec }: Pick<V1StatefulSet, 'spec'>): string | undefined =>
   spec?.template.spec?.volumes?.find(({ name }) => name === 'auth')?.secret?.secretName
 
 /**

@@ -23,7 +23,7 @@ export const progressLine = (progress: Progress): string => {
     case 'namespace-created':
       return `Namespace ${progress.name} created`
     case 'password-made':
-      return `Secret ${progress.name} created with a generated password; your applications need it`
+      return `Secret ${progress.name} created with generated passwords; applications log in as program with its key program-password, and to the sentinels as listener with listener-password`
     case 'warning':
       return `warning: ${progress.message}`
     case 'applied':

@@ -1,4 +1,12 @@
-type Refusal = 'secretLacksKeys' | 'dataUnreadable' | 'passwordComesOrGoes' | 'storageClassChanges' | 'podsShareNode'
+type Refusal =
+  | 'secretLacksKeys'
+  | 'secretLacksUsers'
+  | 'passwordIsEmpty'
+  | 'passwordIsAdministrators'
+  | 'dataUnreadable'
+  | 'passwordComesOrGoes'
+  | 'storageClassChanges'
+  | 'podsShareNode'
 
 /**
  * What the loader and the Helm chart refuse or warn of alike, when they have looked at what runs. The chart is generated with templates in
@@ -7,6 +15,16 @@ type Refusal = 'secretLacksKeys' | 'dataUnreadable' | 'passwordComesOrGoes' | 's
 export const REFUSALS: Readonly<Record<Refusal, (...words: string[]) => string>> = {
   secretLacksKeys: (secret: string, namespace: string, keys: string): string =>
     `The Secret ${secret} in the namespace ${namespace} has no key ${keys}: add it first.`,
+
+  secretLacksUsers: (secret: string, keys: string): string =>
+    `The Secret ${secret} has no key ${keys}, so applications still need an administrator's password. ` +
+    'Add a random password there, and the running pods create its user without a restart.',
+
+  passwordIsEmpty: (secret: string, namespace: string, key: string, otherWay: string): string =>
+    `The key ${key} of the Secret ${secret} in the namespace ${namespace} is empty: give it a password${otherWay}.`,
+
+  passwordIsAdministrators: (secret: string, key: string): string =>
+    `The key ${key} of the Secret ${secret} has an administrator's password, which would give that user full access: choose another one.`,
 
   dataUnreadable: (set: string, before: string, after: string): string =>
     `StatefulSet ${set} runs ${before}, whose data ${after} cannot read, so the new pods would stay empty. Use that version ` +

@@ -65,8 +65,9 @@ export const remove = async (kubeConfig: KubeConfig, options: RemoveOptions = {}
   const { volumes = false, timeoutMs: _, signal: __, onProgress: ___, ...rest } = options
   const namespace = namespaceOf(kubeConfig, options.namespace)
   // With the Secret, whoever has made it: what is not the cluster's is told.
-  const noPassword = passwordSource(rest) === 'unsaid' || rest.noPassword
-  const rendered = render({ ...rest, noPassword, namespace })
+  // The name of the ConfigMap depends on whether authentication is off, so both names are looked for.
+  const variants = passwordSource(rest) === 'unsaid' ? [{ noPassword: true }, {}] : [{}]
+  const rendered = variants.flatMap((variant) => render({ ...rest, ...variant, namespace }))
   const connection = await connect(kubeConfig, timeoutMs)
   return ending(signal, async () => {
     if (!(await hasNamespace(connection, namespace, signal)))

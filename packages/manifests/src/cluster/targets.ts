@@ -76,6 +76,7 @@ export const findTargets = async (
     if (kind === 'PersistentVolumeClaim') continue
     const target: Target = { apiVersion, kind, metadata: { name: object.metadata.name, namespace } }
     if (known.has(keyOf(target))) continue
+    known.add(keyOf(target))
     const live = await liveOf(connection, target, signal)
     if (live === undefined) continue
     const reason = whyForeign(object, live, name)

@@ -26,6 +26,7 @@ const BACKUP = {
 interface OperationFlags {
   readonly dryRun: boolean
   readonly acceptDataLoss: boolean
+  readonly admin: boolean
 }
 
 interface Operation {
@@ -102,16 +103,22 @@ export const OPERATIONS: Readonly<Record<OperationName, Operation>> = {
     argument: { syntax: '[command...]' },
     description:
       'forward local ports to the pods, and run the command after -- with the variables that new Redis() needs, or print them',
-    run: forward,
+    run: (cluster, steps, command, { admin }) =>
+      forward(cluster, steps, command, admin ? 'administrator' : 'application'),
   },
   doctor: {
     description: 'diagnose the cluster with `switchmaster doctor` of the installed client',
-    run: async (cluster, steps) => forward(cluster, steps, ofClient('doctor')),
+    run: async (cluster, steps) => forward(cluster, steps, ofClient('doctor'), 'administrator'),
   },
   recover: {
     description: 'show what the remaining pods have when nodes are lost; with --accept-data-loss, promote the best one',
     run: async (cluster, steps, _, { acceptDataLoss, dryRun }) =>
-      forward(cluster, steps, ofClient('recover', ...(acceptDataLoss && !dryRun ? ['--accept-data-loss'] : []))),
+      forward(
+        cluster,
+        steps,
+        ofClient('recover', ...(acceptDataLoss && !dryRun ? ['--accept-data-loss'] : [])),
+        'administrator',
+      ),
   },
 }
 

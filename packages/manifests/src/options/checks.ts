@@ -70,6 +70,21 @@ const checkPassword = (what: string, password: string | undefined): void => {
   if (!/^[\x20-\x7e]{1,512}$/.test(password)) throw refuse(`${what} may have up to 512 printable ASCII characters.`)
 }
 
+const checkPasswords = (options: RenderOptions): void => {
+  const { password, sentinelPassword } = options
+  checkPassword('password', password)
+  for (const name of ['sentinelPassword', 'programPassword', 'listenerPassword'] as const) {
+    const value = options[name]
+    checkPassword(name, value)
+    if (value === undefined) continue
+    if (password === undefined) throw refuse(`${name} needs the administrator's password for Redis: set that too.`)
+    if (name !== 'sentinelPassword' && (value === password || value === sentinelPassword))
+      throw refuse(
+        `${name} is an administrator's password, which would give applications full access: choose another one.`,
+      )
+  }
+}
+
 const checkName = (what: string, value: string | undefined, pattern: RegExp, longest: number): void => {
   if (value === undefined) return
   if (value.length > longest)
@@ -110,10 +125,9 @@ export const checkOptions = (options: RenderOptions): void => {
     )
   whole('downAfterMs', options.downAfterMs, 500, 300_000)
   whole('failoverTimeoutMs', options.failoverTimeoutMs, 1_000, 3_600_000)
-  checkPassword('password', options.password)
-  checkPassword('sentinelPassword', options.sentinelPassword)
+  checkPasswords(options)
   checkName('The secret', options.secret, SUBDOMAIN, 253)
-  if (options.secret !== undefined && (options.password ?? options.sentinelPassword) !== undefined)
+  if (options.secret !== undefined && options.password !== undefined)
     throw refuse('Set either a password or an existing Secret, not both.')
   if (options.noPassword && passwordSource(options) !== 'none')
     throw refuse('noPassword cannot be combined with a password or an existing Secret.')

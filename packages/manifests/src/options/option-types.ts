@@ -28,6 +28,8 @@ const TYPES: Readonly<Record<keyof RenderOptions, Type>> = {
   noPassword: 'true or false',
   password: 'a string',
   sentinelPassword: 'a string',
+  programPassword: 'a string',
+  listenerPassword: 'a string',
   secret: 'a string',
   storageSize: 'a string',
   storageClass: 'a string',

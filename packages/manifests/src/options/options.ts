@@ -45,15 +45,22 @@ export interface RenderOptions {
   /** Disables authentication. Default: false, except with the `kind` overlay. */
   readonly noPassword?: boolean | undefined
   /**
-   * The Redis password. Default: the one in the Secret `redis-auth`, which `apply` generates for a new cluster. Pods
+   * The administrator's password for Redis. Default: the one in the Secret `redis-auth`, which `apply` generates for a new cluster. Pods
    * wait until that Secret exists.
    */
   readonly password?: string | undefined
-  /** The Sentinel password. Default: the Redis password. */
+  /** The administrator's password for the sentinels. It needs `password`, which is its default. */
   readonly sentinelPassword?: string | undefined
+  /** The password of `program`, the applications' user on Redis. It needs `password`. Default: a hash of that. */
+  readonly programPassword?: string | undefined
+  /**
+   * The password of `listener`, the applications' user on the sentinels. It needs `password`. Default: a hash of the
+   * sentinels' password.
+   */
+  readonly listenerPassword?: string | undefined
   /**
    * The name of an existing Secret with the keys `password` and `sentinel-password`, to use instead of `redis-auth`.
-   * `apply` checks that it exists.
+   * The keys `program-password` and `listener-password` create the applications' users. `apply` checks the Secret.
    */
   readonly secret?: string | undefined
   /** The size of each Redis volume, such as `10Gi`. Default: the manifests'. */

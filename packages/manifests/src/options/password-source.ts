@@ -8,7 +8,7 @@ const OPEN_OVERLAY = 'kind'
 
 export const passwordSource = (options: RenderOptions): PasswordSource => {
   if (options.secret !== undefined) return 'other secret'
-  if ((options.password ?? options.sentinelPassword) !== undefined) return 'options'
+  if (options.password !== undefined) return 'options'
   const isOpen = options.noPassword || options.classic || options.overlays?.includes(OPEN_OVERLAY)
   return isOpen ? 'none' : 'unsaid'
 }

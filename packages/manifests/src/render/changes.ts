@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto'
 import { ManifestsError } from '../errors.js'
 import { splitImage } from '../kustomize/images.js'
 import { isObject, type Json, type JsonObject } from '../kustomize/json.js'
@@ -60,16 +61,31 @@ const config = (options: RenderOptions): Patch[] => {
   return data.length === 0 ? [] : [merge('ConfigMap', CONFIG, { data: Object.fromEntries(data) })]
 }
 
+/** A user's password that is the same in every render. The chart's _users.tpl derives the same one. */
+const derived = (key: string, administrators: string): string =>
+  createHash('sha256').update(`switchmaster:${key}:${administrators}`).digest('hex')
+
 /** The Secret with the passwords of the options; undefined where they have none. */
-export const secretFor = ({ password = '', sentinelPassword = password }: RenderOptions): JsonObject | undefined => {
-  if (password === '' && sentinelPassword === '') return undefined
+export const secretFor = (options: RenderOptions): JsonObject | undefined => {
+  const { password } = options
+  if (password === undefined) return undefined
+  const {
+    sentinelPassword = password,
+    programPassword = derived('program-password', password),
+    listenerPassword = derived('listener-password', sentinelPassword),
+  } = options
   const encoded = (text: string) => Buffer.from(text).toString('base64')
   return {
     apiVersion: 'v1',
     kind: 'Secret',
     metadata: { name: AUTH, labels: { [NAME]: SWITCHMASTER } },
     type: 'Opaque',
-    data: { password: encoded(password), 'sentinel-password': encoded(sentinelPassword) },
+    data: {
+      password: encoded(password),
+      'sentinel-password': encoded(sentinelPassword),
+      'program-password': encoded(programPassword),
+      'listener-password': encoded(listenerPassword),
+    },
   }
 }
 

@@ -64,6 +64,29 @@ describe('apply', () => {
     expect(kubernetes.changes).toEqual([])
   })
 
+  it("changes nothing where a live password is empty or shared, and warns if the applications' users are missing", async () => {
+    await using kubernetes = await fakeKubernetes({ [NAMESPACE]: {} })
+    const told: Progress[] = []
+    const applyWith = (texts: Record<string, string>, more: ApplyOptions = {}) => {
+      const entries = Object.entries({ password: 'a', 'sentinel-password': 'b', ...texts })
+      const data = Object.fromEntries(entries.map(([key, text]) => [key, btoa(text)]))
+      kubernetes.objects.set(`${NAMESPACE}/secrets/redis-auth`, { data })
+      return refusal(apply(kubernetes.kubeConfig, options({ ...more, onProgress: (event) => told.push(event) })))
+    }
+    for (const key of ['password', 'sentinel-password', 'program-password'])
+      expect(await applyWith({ [key]: '\n' })).toMatch(new RegExp(`^SECRET_MISSING The key ${key} .* is empty`))
+    expect(await applyWith({ 'program-password': 'b' })).toMatch(/^OPTIONS_INVALID .* an administrator's password/)
+    expect(kubernetes.changes).toEqual([])
+
+    const patches = [
+      { patch: '{ apiVersion: v1, kind: ConfigMap, metadata: { name: redis-config }, data: { auth: redis } }' },
+    ]
+    expect(await applyWith({ 'sentinel-password': '' }, { patches })).toBe('done')
+    expect(told.filter(({ type }) => type === 'warning')).toEqual([
+      { type: 'warning', message: expect.stringContaining('no key program-password and no key listener-password') },
+    ])
+  })
+
   it('leaves alone what another application has under the same name', async () => {
     const theirs = {
       metadata: { labels: { 'app.kubernetes.io/name': 'redis', 'app.kubernetes.io/instance': 'redis' } },
@@ -103,6 +126,7 @@ describe('apply', () => {
     const made = kubernetes.objects.get(`${NAMESPACE}/secrets/redis-auth`) as { data: Record<string, string> }
     expect(Buffer.from(made.data.password ?? '', 'base64').toString()).toMatch(/^[\w-]{32}$/)
     expect(made.data['sentinel-password']).toBe(made.data.password)
+    expect(new Set(Object.values(made.data)).size).toBe(3)
     await apply(kubernetes.kubeConfig, makes)
     expect(kubernetes.objects.get(`${NAMESPACE}/secrets/redis-auth`)).toEqual(made)
     expect(told.filter(({ type }) => type === 'password-made')).toHaveLength(1)

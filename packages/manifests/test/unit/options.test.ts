@@ -174,9 +174,20 @@ describe('options reach the objects', () => {
     const both = (password: string, sentinelPassword: string) => [
       ['password', password],
       ['sentinel-password', sentinelPassword],
+      ['program-password', expect.stringMatching(/^[0-9a-f]{64}$/)],
+      ['listener-password', expect.stringMatching(/^[0-9a-f]{64}$/)],
     ]
     expect(secret({ password: 'one' })).toEqual(both('one', 'one'))
     expect(secret({ password: 'one', sentinelPassword: 'two' })).toEqual(both('one', 'two'))
+  })
+
+  it("no option leaves Redis open by accident, or gives applications an administrator's password", () => {
+    expect(() => render({ sentinelPassword: 'one' })).toThrow("sentinelPassword needs the administrator's password")
+    expect(() => render({ password: 'one', programPassword: '' })).toThrow('programPassword is empty')
+    expect(() => render({ password: 'one', listenerPassword: 'one' })).toThrow("is an administrator's password")
+    const auth = (options: RenderOptions) => find(render(options), 'ConfigMap', /^redis-config/)?.data?.auth
+    expect([{}, { secret: 'mine' }, { overlays: ['kind'], password: 'one' }].map(auth)).toEqual(['all', 'all', 'all'])
+    expect([{ noPassword: true }, { overlays: ['kind'] }].map(auth)).toEqual(['none', 'none'])
   })
 
   it('a Secret of the user takes the place of the one in the manifests', () => {

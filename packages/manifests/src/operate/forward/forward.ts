@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { ManifestsError } from '../../errors.js'
 import type { LiveCluster } from '../live-cluster.js'
 import type { Steps } from '../steps.js'
-import { environmentOf, exported, mixed, type Reachable } from './environment.js'
+import { environmentOf, exported, loginFor, mixed, type Reachable, type Role } from './environment.js'
 import { openTunnel, type Tunnel } from './tunnel.js'
 import { whereaboutsOf } from './whereabouts.js'
 
@@ -39,19 +39,29 @@ const runProgram = async (
  * Opens a port of this machine for each pod, and runs a program whose `new Redis()` goes through them. Without one it prints the
  * variables for it, and keeps the ports open until it is ended.
  */
-export const forward = async (cluster: LiveCluster, { say }: Steps, command: readonly string[]): Promise<void> => {
+export const forward = async (
+  cluster: LiveCluster,
+  { say }: Steps,
+  command: readonly string[],
+  role: Role,
+): Promise<void> => {
   const { signal, subject } = cluster
-  const { servers, secrets } = await whereaboutsOf(cluster)
+  const whereabouts = await whereaboutsOf(cluster)
+  const { names, secrets } = loginFor(role, whereabouts)
   const folder = await mkdtemp(join(tmpdir(), 'switchmaster-'))
   const tunnels: Tunnel[] = []
   try {
     const reachable: Reachable[] = []
-    for (const server of servers) {
+    for (const server of whereabouts.servers) {
       const tunnel = await openTunnel(cluster, `${cluster.prefix}${server.pod}`, server.listensOn)
       tunnels.push(tunnel)
       reachable.push({ ...server, at: `127.0.0.1:${tunnel.localPort}` })
     }
-    const environment = { ...environmentOf(reachable, subject.masterName), ...(await inFiles(folder, secrets)) }
+    const environment = {
+      ...environmentOf(reachable, subject.masterName),
+      ...names,
+      ...(await inFiles(folder, secrets)),
+    }
     if (command.length > 0) {
       await runProgram(command, mixed(process.env, environment), signal)
       return

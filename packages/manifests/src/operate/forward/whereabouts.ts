@@ -15,7 +15,20 @@ export interface Whereabouts {
   readonly servers: readonly Server[]
   /** By the name of the variable that takes the path of a file with it. */
   readonly secrets: Readonly<Record<string, string>>
+  /** The passwords of the applications' users that exist, by the user's name. */
+  readonly users: Readonly<Record<string, string>>
 }
+
+/** The applications' users, with their servers' configuration file and the client's variables for the login. */
+export const APPLICATION_USERS: readonly Readonly<Record<'name' | 'conf' | 'username' | 'passwordFile', string>>[] = [
+  { name: 'program', conf: 'redis.conf', username: 'REDIS_USERNAME', passwordFile: 'REDIS_PASSWORD_FILE' },
+  {
+    name: 'listener',
+    conf: 'sentinel.conf',
+    username: 'REDIS_SENTINEL_USERNAME',
+    passwordFile: 'REDIS_SENTINEL_PASSWORD_FILE',
+  },
+]
 
 /** What the servers have started with, as files in their pods. */
 const SECRETS = {
@@ -30,6 +43,12 @@ const SCRIPT = [
     ([variable, file]) =>
       `[ ! -s /run/switchmaster/${file} ] || echo "${variable} $(base64 </run/switchmaster/${file} | tr -d '\\n')"`,
   ),
+  // The key creates no user in a pod of an earlier release, nor if the configuration has its own line for that user.
+  ...APPLICATION_USERS.map(
+    ({ name, conf }) =>
+      `[ ! -f /run/switchmaster/users ] || [ ! -s /auth/${name}-password ] || grep -Eqis '^\\s*user\\s+"?${name}"?\\s' /config/${conf} ||
+        echo "${name} $(head -n 1 /auth/${name}-password | base64 | tr -d '\\n')"`,
+  ),
 ].join('\n')
 
 /** Takes apart what that prints: `redis-0 10.96.0.1 6379 6379` and `REDIS_PASSWORD_FILE c2VjcmV0`. */
@@ -38,10 +57,14 @@ export const readWhereabouts = (text: string): Whereabouts => {
   const servers = lines.flatMap(([pod = '', host = '', port, listensOn]) =>
     listensOn === undefined ? [] : [{ pod, host, port: Number(port), listensOn: Number(listensOn) }],
   )
-  const secrets = lines.flatMap(([variable = '', value, ...more]) =>
-    value === undefined || more.length > 0 ? [] : [[variable, Buffer.from(value, 'base64').toString()]],
+  const values = lines.flatMap(([name = '', value, ...more]) =>
+    value === undefined || more.length > 0 ? [] : [[name, Buffer.from(value, 'base64').toString()] as const],
   )
-  return { servers, secrets: Object.fromEntries(secrets) }
+  return {
+    servers,
+    secrets: Object.fromEntries(values.filter(([name]) => name in SECRETS)),
+    users: Object.fromEntries(values.filter(([name, value]) => !(name in SECRETS) && value.trim() !== '')),
+  }
 }
 
 const TIMEOUT_MS = 20_000

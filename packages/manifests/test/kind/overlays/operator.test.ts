@@ -124,8 +124,20 @@ const OUTSIDE = `
 `
 
 test('forward: a program outside writes, and follows a switchover', async () => {
-  const program = ['forward', '--', process.execPath, '--input-type=module', '--eval', OUTSIDE]
+  const program = ['forward', '--admin', '--', process.execPath, '--input-type=module', '--eval', OUTSIDE]
   expect(await operator(cluster(), ...program)).toBe('moved true outside\n')
+})
+
+test("forward: a program gets the applications' users, which can write but not move the master", async () => {
+  const script = `
+    import { Redis } from '@switchmaster/client'
+    const redis = new Redis({ durable: true })
+    const moved = await redis.switchover().then(() => true, () => false)
+    console.log(process.env.REDIS_USERNAME, process.env.REDIS_SENTINEL_USERNAME, await redis.set('as', 'application'), moved)
+    await redis.close()
+  `
+  const program = ['forward', '--', process.execPath, '--input-type=module', '--eval', script]
+  expect(await operator(cluster(), ...program)).toBe('program listener OK false\n')
 })
 
 test('doctor: nothing is wrong with a cluster that is well and has much to do', async () => {
