@@ -56,16 +56,20 @@ image:
 auth:
   # Requires passwords, from auth.existingSecret or auth.password. If false, any pod that reaches Redis has full access.
   enabled: true
-  # The Redis password.
+  # If false, the sentinels have no password, which joining a cluster may need. An existing Secret then has an empty sentinel-password.
+  sentinel: true
+  # The administrator's password for Redis. Make it long and random, because the applications' passwords are derived from it.
   password: ""
-  # The Sentinel password. Empty means the Redis password.
+  # The administrator's password for the sentinels. Empty means auth.password.
   sentinelPassword: ""
-  # An existing Secret that holds the passwords. (tpl)
+  # An existing Secret with the keys password and sentinel-password for the administrators, and program-password and listener-password for applications. (tpl)
   existingSecret: ""
   # The key of the Redis password in that Secret. Empty means password; bitnami's chart uses redis-password. (tpl)
   existingSecretPasswordKey: ""
   # The key of the Sentinel password. Empty means auth.existingSecretPasswordKey if that is set, else sentinel-password. (tpl)
   existingSecretSentinelPasswordKey: ""
+  # Further ACL users, or more rules for shipped ones, as in billing: { redis: "~billing:*", sentinel: "" }. The password is in the key NAME-password of auth.existingSecret, or else in the field password.
+  users: {}
 
 tls:
   # Uses TLS for all connections. Clients need only the CA certificate.

@@ -19,11 +19,13 @@ paths:
   - image.pullPolicy
   - image.pullSecrets
   - auth.enabled
+  - auth.sentinel
   - auth.password
   - auth.sentinelPassword
   - auth.existingSecret
   - auth.existingSecretPasswordKey
   - auth.existingSecretSentinelPasswordKey
+  - auth.users
   - tls.enabled
   - tls.existingSecret
   - tls.certFilename
@@ -206,6 +208,8 @@ values:
     templated: true
   auth.enabled:
     default: true
+  auth.sentinel:
+    default: true
   auth.password:
     default: ""
     form:
@@ -234,6 +238,8 @@ values:
       pattern: ^[-._a-zA-Z0-9]*$
       otherwise: use letters, digits, dashes, dots and underscores
     templated: true
+  auth.users:
+    default: {}
   tls.enabled:
     default: false
   tls.existingSecret:
@@ -921,11 +927,6 @@ refused:
     reason: sentinels run the image of Redis; set image
     notes:
       - "*"
-  auth.sentinel:
-    reason: sentinels require a password whenever Redis does; auth.sentinelPassword sets a separate one
-    accepts:
-      - true
-    onlyWith: auth.enabled
   auth.usePasswordFiles:
     reason: passwords are always mounted as files
     accepts:
@@ -941,7 +942,7 @@ refused:
       - false
     onlyWith: auth.enabled
   auth.acl:
-    reason: write `user` lines in commonConfiguration
+    reason: declare the users in auth.users, with their passwords in the keys NAME-password of auth.existingSecret
     accepts:
       - enabled: false
   existingConfigmap:

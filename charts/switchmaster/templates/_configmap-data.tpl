@@ -7,7 +7,7 @@ sentinels: {{ .Values.sentinel.replicaCount | quote }}
 down-after-ms: {{ int64 .Values.sentinel.downAfterMilliseconds | quote }}
 failover-timeout-ms: {{ int64 .Values.sentinel.failoverTimeout | quote }}
 failover-hook: {{ .Values.sentinel.failoverHook | quote }}
-auth: none
+auth: {{ include "switchmaster.authMode" . }}
 {{- if .Values.cache.enabled }}
 defaults.conf: {{ .Files.Get "files/components/cache/defaults.conf" | toJson }}
 {{- else }}
@@ -16,6 +16,9 @@ defaults.conf: {{ .Files.Get "files/base/defaults.conf" | toJson }}
 sentinel.conf: {{ .Files.Get "files/base/sentinel.conf" | toJson }}
 {{- with .Values.join }}
 join: {{ quote . }}
+{{- end }}
+{{- with include "switchmaster.users" . }}
+users: {{ quote . }}
 {{- end }}
 {{- with include "switchmaster.awaitSeconds" . }}
 await-seconds: {{ quote . }}

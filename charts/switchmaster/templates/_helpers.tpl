@@ -64,8 +64,20 @@ annotations: {{- toYaml . | nindent 2 }}
 {{/* The source of the volume with the passwords. The scripts read the files password and sentinel-password. */}}
 {{- define "switchmaster.authSecret" }}
 {{- $key := .Values.auth.existingSecretPasswordKey }}
-{{- $sentinelKey := .Values.auth.existingSecretSentinelPasswordKey | default $key }}
+{{- $sentinelKey := .Values.auth.existingSecretSentinelPasswordKey | default (ternary $key "" .Values.auth.sentinel) }}
 {{- include "switchmaster.secretSource" (list (include "switchmaster.secretName" .) (dict "password" $key "sentinel-password" $sentinelKey)) }}
+{{- end }}
+
+{{/* The same with the users' passwords. The volume must be optional, so that Kubernetes skips the keys that the Secret lacks. */}}
+{{- define "switchmaster.authSecretWithUsers" }}
+{{- $source := include "switchmaster.authSecret" . }}
+{{- $source }}
+{{- if (fromYaml $source).items }}
+  {{- $names := concat (include "switchmaster.shippedUsers" . | fromJsonArray) (keys .Values.auth.users) }}
+  {{- range include "switchmaster.userKeys" $names | fromJsonArray }}
+  - { key: {{ quote . }}, path: {{ quote . }} }
+  {{- end }}
+{{- end }}
 {{- end }}
 
 {{- define "switchmaster.tlsSecret" }}

@@ -4,6 +4,18 @@
 The Secret {{ index . 0 }} in the namespace {{ index . 1 }} has no key {{ index . 2 }}: add it first.
 {{- end }}
 
+{{- define "switchmaster.message.secretLacksUsers" -}}
+The Secret {{ index . 0 }} has no key {{ index . 1 }}, so applications still need an administrator's password. Add a random password there, and the running pods create its user without a restart.
+{{- end }}
+
+{{- define "switchmaster.message.passwordIsEmpty" -}}
+The key {{ index . 2 }} of the Secret {{ index . 0 }} in the namespace {{ index . 1 }} is empty: give it a password{{ index . 3 }}.
+{{- end }}
+
+{{- define "switchmaster.message.passwordIsAdministrators" -}}
+The key {{ index . 1 }} of the Secret {{ index . 0 }} has an administrator's password, which would give that user full access: choose another one.
+{{- end }}
+
 {{- define "switchmaster.message.dataUnreadable" -}}
 StatefulSet {{ index . 0 }} runs {{ index . 1 }}, whose data {{ index . 2 }} cannot read, so the new pods would stay empty. Use that version or a later one, or start a second cluster and copy the keys.
 {{- end }}

@@ -121,7 +121,7 @@ spec:
                 name: {{ include "switchmaster.hashedName" (list . "redis-config") }}
             - name: auth
               secret:
-                {{- include "switchmaster.authSecret" . | nindent 16 }}
+                {{- include "switchmaster.authSecretWithUsers" . | nindent 16 }}
                 optional: true
                 defaultMode: 288
             - name: tls
@@ -264,7 +264,7 @@ spec:
                 name: {{ include "switchmaster.hashedName" (list . "redis-config") }}
             - name: auth
               secret:
-                {{- include "switchmaster.authSecret" . | nindent 16 }}
+                {{- include "switchmaster.authSecretWithUsers" . | nindent 16 }}
                 optional: true
                 defaultMode: 288
             - name: tls

@@ -17,7 +17,5 @@ metadata:
   annotations: {{- toYaml . | nindent 4 }}
   {{- end }}
 type: Opaque
-data:
-  password: {{ .Values.auth.password | b64enc | quote }}
-  sentinel-password: {{ .Values.auth.sentinelPassword | default .Values.auth.password | b64enc | quote }}
+data: {{- include "switchmaster.secretData" . | nindent 2 }}
 {{- end }}

@@ -307,7 +307,7 @@ spec:
                   optional: true
         - name: auth
           secret:
-            {{- include "switchmaster.authSecret" . | nindent 12 }}
+            {{- include "switchmaster.authSecretWithUsers" . | nindent 12 }}
             optional: true
             defaultMode: 288
         {{- if .Values.cache.enabled }}

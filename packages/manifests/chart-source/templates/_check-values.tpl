@@ -1,6 +1,6 @@
 {{/* Checks that need only the values, and therefore also run under `helm template` and Argo CD. */}}
 {{- define "switchmaster.checkValues" }}
-{{- range $check := list "names" "auth" "image" "features" "redisConf" "quantities" "server" "externalAccess" "sources" }}
+{{- range $check := list "names" "auth" "users" "image" "features" "redisConf" "quantities" "server" "externalAccess" "sources" }}
   {{- include (print "switchmaster.check." $check) $ }}
 {{- end }}
 {{- range $group := list "replica" "sentinel" }}{{ include "switchmaster.check.pods" (list $ $group) }}{{ end }}
@@ -46,6 +46,15 @@
 {{- end }}
 {{- if and .enabled (not .existingSecret) (or .existingSecretPasswordKey .existingSecretSentinelPasswordKey) }}
 - auth.existingSecretPasswordKey and auth.existingSecretSentinelPasswordKey need auth.existingSecret: set it, or remove them
+{{- end }}
+{{- if and .enabled (not .sentinel) .sentinelPassword }}
+- auth.sentinel is false, but auth.sentinelPassword is set: keep one of them
+{{- end }}
+{{- if and .enabled (not .sentinel) $.Values.externalAccess.enabled }}
+- externalAccess.enabled would expose the sentinels without a password: remove auth.sentinel
+{{- end }}
+{{- if and .password (not .existingSecret) }}
+  {{- include "switchmaster.check.passwordValues" (list $ (include "switchmaster.passwords" $ | fromJson)) }}
 {{- end }}
 {{- end }}
 {{- end }}

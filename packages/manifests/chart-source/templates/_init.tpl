@@ -237,6 +237,7 @@ template if it uses Helm's context or escapes braces. Prints the value as the on
 
 {{/* Adjusts values that depend on others. */}}
 {{- define "switchmaster.adjust" }}
+{{- include "switchmaster.dropNullUsers" . }}
 {{- range $path := list "replica.resources" "sentinel.resources" "metrics.resources" "backup.restoreResources" }}
   {{- include "switchmaster.fitResources" (list $path (get $.Switchmaster.given $path) (get $.Switchmaster.rules.values $path).default) }}
 {{- end }}

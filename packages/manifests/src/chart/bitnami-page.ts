@@ -5,7 +5,7 @@ import type { ChartValue } from './chart-value.js'
 
 /** Values of this chart that bitnami's does not have. Every other value has the same name and meaning in both. */
 export const OWN_VALUES: RegExp =
-  /^(allowUnsafeSettings|awaitSeconds|backup|cache|externalAccess|haproxy|join|persistence|podAntiAffinityPreset|roleLabels|userAssigned)\b|^networkPolicy\.(externalFrom|joinFrom)$|^auth\.(sentinelPassword|existingSecretSentinelPasswordKey)$|^sentinel\.(replicaCount|failoverHook|pod|nodeSelector|tolerations|affinity|topology|priority|scheduler|hostAliases|initContainers|sidecars|pdb)/
+  /^(allowUnsafeSettings|awaitSeconds|backup|cache|externalAccess|haproxy|join|persistence|podAntiAffinityPreset|roleLabels|userAssigned)\b|^networkPolicy\.(externalFrom|joinFrom)$|^auth\.(sentinelPassword|existingSecretSentinelPasswordKey|users)$|^sentinel\.(replicaCount|failoverHook|pod|nodeSelector|tolerations|affinity|topology|priority|scheduler|hostAliases|initContainers|sidecars|pdb)/
 
 const code = (text: string): string => `\`${text}\``
 
@@ -25,7 +25,7 @@ This table covers every value of bitnami's \`redis\` chart 23.1.1, and a few tha
   - An **accepted** setting is what the chart does anyway.
   - A **noted** setting is not applied, and the notes of the release say so. \`${ANY}\` is any setting.
   - Any part of a listed mapping counts, and a feature that is off may have any other settings.
-  - Nothing under \`tls\` or \`metrics\` is refused while that feature is off, nor \`auth.sentinel\` without \`auth.enabled\`.
+  - Nothing under \`tls\` or \`metrics\` is refused while that feature is off.
   - \`enabled: false\` is noted if the chart has no parent, because only a parent's \`condition\` reads it.
 
 \`{a,b}.c\` means \`a.c\` and \`b.c\`. A row for a group covers the values in it that have no row. Sentinels run in separate

@@ -166,13 +166,12 @@ const ROWS: readonly Row[] = [
   ['sentinel.image', ONE_IMAGE],
   ['sentinel.image.repository', ONE_IMAGE, noted('bitnami/redis-sentinel'), noted('bitnamilegacy/redis-sentinel')],
   ['sentinel.image.{registry,tag,pullPolicy}', ONE_IMAGE, noted(ANY)],
-  [
-    'auth.sentinel',
-    'sentinels require a password whenever Redis does; auth.sentinelPassword sets a separate one',
-    true,
-  ],
   ['auth.{usePasswordFiles,usePasswordFileFromSecret}', 'passwords are always mounted as files', true, noted(false)],
-  ['auth.acl', 'write `user` lines in commonConfiguration', OFF],
+  [
+    'auth.acl',
+    'declare the users in auth.users, with their passwords in the keys NAME-password of auth.existingSecret',
+    OFF,
+  ],
   ['{existingConfigmap,configmap,redis}', 'write the lines of redis.conf in commonConfiguration'],
   ['{master,replica}.extraFlags', 'write these settings as lines in commonConfiguration'],
   [
@@ -369,7 +368,7 @@ export const refusedByPath = (): Record<string, Refusal> =>
   Object.fromEntries(
     REFUSED.flatMap(([paths, refusal]) =>
       expand(paths).map((path) => {
-        const group = /^(tls|metrics)(?=\.)|^auth(?=\.(sentinel$|usePassword))/.exec(path)?.[0]
+        const group = /^(tls|metrics)(?=\.)|^auth(?=\.usePassword)/.exec(path)?.[0]
         return [path, group ? { ...refusal, onlyWith: `${group}.enabled` } : refusal]
       }),
     ),

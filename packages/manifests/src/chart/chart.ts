@@ -23,7 +23,8 @@ helm install orders ./charts/switchmaster --set auth.existingSecret=redis-auth -
 \`\`\`
 
 With fewer than three nodes, leave out \`podAntiAffinityPreset\`.
-The Secret needs the keys \`password\` and \`sentinel-password\`. See [values.yaml](values.yaml) and the
+The Secret needs the keys \`password\` and \`sentinel-password\` for the administrators, and \`program-password\` and
+\`listener-password\` for applications. See [values.yaml](values.yaml) and the
 [table of bitnami's values](BITNAMI.md). In the repository, \`docs/kubernetes.md\` is the guide to a production installation.
 
 \`npm run chart\` generates this folder from \`packages/manifests\`; do not edit it.

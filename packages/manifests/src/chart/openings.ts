@@ -21,10 +21,9 @@ const ingressFrom = (value: string): string =>
 
 /** Places that are computed from several values. A place is the key of an object and a path in it. */
 const COMPUTED: Readonly<Record<string, string>> = {
-  'Secret/redis-auth/data/password': template('{{ .Values.auth.password | b64enc | quote }}'),
-  'Secret/redis-auth/data/sentinel-password': template(
-    '{{ .Values.auth.sentinelPassword | default .Values.auth.password | b64enc | quote }}',
-  ),
+  'Secret/redis-auth/data': block('include "switchmaster.secretData" .'),
+  'ConfigMap/redis-config/data/auth': template('{{ include "switchmaster.authMode" . }}'),
+  'ConfigMap/redis-config/data/users': optionalText('include "switchmaster.users" .'),
   'ConfigMap/redis-switches/data/redis-pods': template('{{ include "switchmaster.podCountSwitch" . | quote }}'),
   'ConfigMap/redis-switches/data/previous-redis.conf': optionalText('include "switchmaster.previousRedisConf" .'),
   'ConfigMap/redis-config/data/await-seconds': optionalText('include "switchmaster.awaitSeconds" .'),
@@ -146,7 +145,8 @@ const namesIn = (objects: readonly JsonObject[]): ReadonlyMap<string, string> =>
 /** Lets the values choose the Secret of a volume, and the names of its keys. */
 const withSecretHelper = (source: JsonObject): JsonObject => {
   const { secretName, ...rest } = source
-  const helper = { [`${RELEASE}-redis-auth`]: 'authSecret', 'redis-tls': 'tlsSecret' }[String(secretName)]
+  const auth = rest.optional ? 'authSecretWithUsers' : 'authSecret'
+  const helper = { [`${RELEASE}-redis-auth`]: auth, 'redis-tls': 'tlsSecret' }[String(secretName)]
   return helper ? { [inline('secret')]: block(`include "switchmaster.${helper}" .`), ...rest } : source
 }
 

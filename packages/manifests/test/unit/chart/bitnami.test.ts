@@ -151,7 +151,7 @@ describe.skipIf(helmMissing)('the chart', { timeout: 60_000 }, () => {
 
   it('refuses the same values where they would change something', async () => {
     const changes = [
-      ['auth.sentinel', false],
+      ['auth.acl', { enabled: true }],
       ['tls.authClients', true],
       ['metrics.livenessProbe', { periodSeconds: 77 }],
       ['volumePermissions', { enabled: true }],

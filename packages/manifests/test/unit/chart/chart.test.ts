@@ -174,6 +174,11 @@ describe.skipIf(helmMissing)('the chart', { timeout: 60_000 }, () => {
     ],
     ['a password', { auth: { password: 'p"\\ :#' } }, { password: 'p"\\ :#' }],
     [
+      "the sentinels' and an application's own passwords",
+      { auth: { password: 'a', sentinelPassword: 'b', users: { program: { password: 'c' } } } },
+      { password: 'a', sentinelPassword: 'b', programPassword: 'c' },
+    ],
+    [
       'a Secret of the user and everything that reads it',
       { auth: { existingSecret: 'mine' }, ...VALUES.metrics, ...VALUES.haproxy, ...VALUES['role-labels'] },
       { secret: 'mine', overlays: ['metrics', 'haproxy', 'role-labels'] },

@@ -165,6 +165,15 @@ describe.skipIf(helmMissing)('an upgrade of a running release', { timeout: 60_00
     )
   })
 
+  it("keeps the applications' passwords when it moves to another Secret", async () => {
+    await using kubernetes = await running()
+    const mine = kubernetes.objects.get('/api/v1/namespaces/shop/secrets/mine') as { data: Record<string, string> }
+    mine.data['program-password'] = btoa('kept')
+    const problems = (auth: JsonObject) => problemsOf({ ...SAME, auth }, { cluster: kubernetes.kubeConfig })
+    expect(await problems({ password: 'x' })).toEqual([expect.stringContaining('must have the same program-password')])
+    expect(await problems({ password: 'x', users: { program: { password: 'kept' } } })).toEqual([])
+  })
+
   it('may change passwords, addresses and the master name while the cluster is hibernated', async () => {
     await using kubernetes = await running({ replicas: 0 })
     const changed = { auth: { enabled: false }, useHostnames: true, sentinel: { masterSet: 'shop' } }

@@ -97,7 +97,7 @@ describe.skipIf(helmMissing)('the values of the chart', { timeout: 60_000 }, () 
     expect(at(`${REDIS}/spec/imagePullSecrets`)).toEqual([{ name: 'a' }, { name: 'b' }])
     expect(at(`${REDIS}/spec/affinity`)).toEqual({ nodeAffinity, podAntiAffinity: expect.anything() })
     expect(at(`${SENTINEL}/spec/volumes/auth/secret/items`)).toEqual(
-      ['password', 'sentinel-password'].map((path) => ({ key: 'redis-password', path })),
+      expect.arrayContaining(['password', 'sentinel-password'].map((path) => ({ key: 'redis-password', path }))),
     )
     expect(at('StatefulSet/orders-redis/spec/volumeClaimTemplates/data/spec/storageClassName')).toBe('fast')
     expect(at('StatefulSet/orders-sentinel/spec/volumeClaimTemplates/data/spec')).toMatchObject({
