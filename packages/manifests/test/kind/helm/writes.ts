@@ -1,7 +1,7 @@
 import { expect, inject } from 'vitest'
 import { accountFor } from '../../../../e2e/src/checks/writers/lost-writes.js'
 import { provideAgentImage } from '../../../../e2e/src/clusters/kind/agent/image.js'
-import { ClientPod } from '../../../../e2e/src/clusters/kind/client-pod.js'
+import { ClientPod, type ClientPodOptions, type KindWriters } from '../../../../e2e/src/clusters/kind/client-pod.js'
 import { controlPlane } from '../../../../e2e/src/clusters/kind/machines.js'
 import type { KindNamespace } from '../../../../e2e/src/clusters/kind/namespace.js'
 import { printed } from '../../../../e2e/src/clusters/kind/progress.js'
@@ -31,11 +31,31 @@ export const masterOf = async (cluster: Installed): Promise<Ask> => {
   return servers[roles.indexOf('master')] as Ask
 }
 
+/** Opens a pod for writers on the control plane. */
+export const openClient = async (space: KindNamespace, options: ClientPodOptions = {}): Promise<ClientPod> => {
+  const node = await controlPlane(space.api)
+  return ClientPod.open(space, await provideAgentImage(inject('kindCluster'), [node], printed), { ...options, node })
+}
+
+/** Stops the writers, and expects every acknowledged write to be there exactly once. Returns how many others there were. */
+export const expectKept = async (cluster: Installed, writers: KindWriters): Promise<{ rejected: number }> => {
+  const history = await writers.stop()
+  const survivors = (await (await masterOf(cluster))('LRANGE', writers.key, 0, -1)) as string[]
+  const { attempted, acknowledged, lost, repeated, refuted } = accountFor(history, {
+    master: '',
+    survivors,
+    byNode: {},
+  })
+  const rejected = attempted - acknowledged
+  console.log(`${writers.key}: ${lost.length} of ${acknowledged} acknowledged writes lost, ${rejected} rejected`)
+  expect({ lost, repeated, refuted }).toEqual({ lost: [], repeated: [], refuted: [] })
+  return { rejected }
+}
+
 /** Writes to each cluster while `doing` runs, and expects every acknowledged write to be there exactly once afterwards. */
 export const expectNoLoss = async (clusters: readonly Installed[], doing: () => Promise<unknown>): Promise<void> => {
   const [{ space }] = clusters as [Installed]
-  const node = await controlPlane(space.api)
-  const client = await ClientPod.open(space, await provideAgentImage(inject('kindCluster'), [node], printed), { node })
+  const client = await openClient(space)
   try {
     const all = await Promise.all(
       clusters.map(async (cluster) => {
@@ -52,13 +72,7 @@ export const expectNoLoss = async (clusters: readonly Installed[], doing: () => 
     await progress()
     await doing()
     await progress()
-    for (const { cluster, writers } of all) {
-      const history = await writers.stop()
-      const survivors = (await (await masterOf(cluster))('LRANGE', writers.key, 0, -1)) as string[]
-      const { acknowledged, lost, repeated, refuted } = accountFor(history, { master: '', survivors, byNode: {} })
-      console.log(`${cluster.prefix}: ${lost.length} of ${acknowledged} acknowledged writes lost`)
-      expect({ lost, repeated, refuted }).toEqual({ lost: [], repeated: [], refuted: [] })
-    }
+    for (const { cluster, writers } of all) await expectKept(cluster, writers)
   } finally {
     await client.close()
   }
