@@ -92,6 +92,7 @@ interface SentinelOptions {
   name: string
   username?: string
   password?: string
+  sentinelUsername?: string
   sentinelPassword?: string
   tls?: NonNullable<ClientSettings['tls']>
   sentinelTLS?: NonNullable<ClientSettings['tls']>
@@ -100,11 +101,12 @@ interface SentinelOptions {
 
 /** The same settings as such a client has them. */
 export const sentinelOptions = (settings: ClientSettings): SentinelOptions => {
-  const { sentinels, name, sentinelPassword, tls } = settings
+  const { sentinels, name, sentinelUsername, sentinelPassword, tls } = settings
   return {
     sentinels: [...sentinels],
     name,
     ...userOf(settings),
+    ...(sentinelUsername === undefined ? {} : { sentinelUsername }),
     ...(sentinelPassword === undefined ? {} : { sentinelPassword }),
     ...(tls ? { tls, sentinelTLS: tls, enableTLSForSentinelMode: true } : {}),
   }

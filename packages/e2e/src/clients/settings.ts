@@ -8,6 +8,7 @@ export interface ClientSettings {
   readonly name: string
   readonly username?: string
   readonly password?: string
+  readonly sentinelUsername?: string
   readonly sentinelPassword?: string
   readonly tls?: { readonly ca: string; readonly cert?: string; readonly key?: string }
 }
@@ -47,6 +48,7 @@ export const settingsFrom = (variables: Readonly<Record<string, string>>): Clien
     name: env.REDIS_SENTINEL_MASTER_NAME ?? 'mymaster',
     ...(REDIS_USERNAME === undefined ? {} : { username: REDIS_USERNAME }),
     ...(REDIS_PASSWORD === undefined ? {} : { password: REDIS_PASSWORD }),
+    ...(env.REDIS_SENTINEL_USERNAME === undefined ? {} : { sentinelUsername: env.REDIS_SENTINEL_USERNAME }),
     ...(REDIS_SENTINEL_PASSWORD === undefined ? {} : { sentinelPassword: REDIS_SENTINEL_PASSWORD }),
     ...(REDIS_TLS_CA === undefined
       ? {}
