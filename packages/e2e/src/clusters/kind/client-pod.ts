@@ -26,6 +26,8 @@ export interface ClientPodOptions {
 export interface KindWritersOptions {
   /** The name of a client adapter. Default: `switchmaster`. */
   readonly client?: string
+  /** Writes with `new Redis({ durable: true })` instead of an adapter. Default: false. */
+  readonly durable?: boolean
   /** The list that receives the ids. Default: `ids`. */
   readonly key?: string
   /** Number of workers. Default: 20. */
@@ -90,10 +92,17 @@ export class ClientPod implements Pod {
 
   /** Starts writers and resolves once their client can write. */
   async write(options: KindWritersOptions = {}): Promise<KindWriters> {
-    warnOfUnknownOptions('write()', options, { client: true, key: true, count: true, restMs: true, env: true })
-    const { client = 'switchmaster', key = 'ids', count = WRITERS, restMs = 5, env = {} } = options
+    warnOfUnknownOptions('write()', options, {
+      client: true,
+      durable: true,
+      key: true,
+      count: true,
+      restMs: true,
+      env: true,
+    })
+    const { client = 'switchmaster', durable = false, key = 'ids', count = WRITERS, restMs = 5, env = {} } = options
     const agent = this.#agent
-    await agent.request('write', { client, key, count, restMs, env }, 30_000 + SLACK_MS)
+    await agent.request('write', { client, durable, key, count, restMs, env }, 30_000 + SLACK_MS)
     return {
       key,
       client,

@@ -45,11 +45,11 @@ const secretIn = async (space: KindNamespace): Promise<Record<string, string>> =
 
 const progress = (writers: KindWriters): Promise<void> => writers.acknowledge(200, { timeoutMs: 60_000 })
 
-/** Starts a pod with these variables, in which a durable client writes. */
+/** Starts a pod with these variables, in which the guide's durable client writes. */
 const startApplication = async (space: KindNamespace, name: string, env: V1EnvVar[]): Promise<KindWriters> => {
   const client = await openClient(space, { name, env })
   onTestFinished(() => client.close())
-  const writers = await client.write({ client: 'switchmaster-durable', key: name, count: 4, restMs: 50 })
+  const writers = await client.write({ durable: true, key: name, count: 4, restMs: 50 })
   await progress(writers)
   return writers
 }
@@ -118,10 +118,10 @@ test.for(HELMS)(
     const cluster = { space, prefix: 'orders', password: 'new password' }
     const after = await startApplication(space, 'after', APPLICATION)
     await progress(before)
-    expect(await expectKept(cluster, before)).toEqual({ rejected: 0 })
+    expect(await expectKept(cluster, before)).toEqual([])
     await plugin(space, 'restart')
     await progress(after)
-    expect(await expectKept(cluster, after)).toEqual({ rejected: 0 })
+    expect(await expectKept(cluster, after)).toEqual([])
 
     for (const [key, user, set] of LOGINS)
       for (const pod of podsOf(set)) {
@@ -187,7 +187,6 @@ test.for(SECRETS.flatMap((secret) => HELMS.map((helm) => ({ ...secret, ...helm }
       const write = ['-h', 'orders-redis-haproxy', 'SET', 'through', 'it']
       expect(await replyTo(space, 'orders-redis-0', login, ...write)).toBe('OK')
     }
-    for (const writers of [administrator, application])
-      expect(await expectKept(cluster, writers)).toEqual({ rejected: 0 })
+    for (const writers of [administrator, application]) expect(await expectKept(cluster, writers)).toEqual([])
   },
 )

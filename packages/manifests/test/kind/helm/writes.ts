@@ -37,19 +37,19 @@ export const openClient = async (space: KindNamespace, options: ClientPodOptions
   return ClientPod.open(space, await provideAgentImage(inject('kindCluster'), [node], printed), { ...options, node })
 }
 
-/** Stops the writers, and expects every acknowledged write to be there exactly once. Returns how many others there were. */
-export const expectKept = async (cluster: Installed, writers: KindWriters): Promise<{ rejected: number }> => {
+/** Stops the writers, and expects every acknowledged write to be there exactly once. Returns the others' errors. */
+export const expectKept = async (cluster: Installed, writers: KindWriters): Promise<string[]> => {
   const history = await writers.stop()
   const survivors = (await (await masterOf(cluster))('LRANGE', writers.key, 0, -1)) as string[]
-  const { attempted, acknowledged, lost, repeated, refuted } = accountFor(history, {
+  const { acknowledged, lost, repeated, refuted } = accountFor(history, {
     master: '',
     survivors,
     byNode: {},
   })
-  const rejected = attempted - acknowledged
-  console.log(`${writers.key}: ${lost.length} of ${acknowledged} acknowledged writes lost, ${rejected} rejected`)
+  const rejected = history.ops.filter(({ outcome }) => outcome !== 'ok').map(({ outcome, error }) => error ?? outcome)
+  console.log(`${writers.key}: ${lost.length} of ${acknowledged} acknowledged writes lost, ${rejected.length} rejected`)
   expect({ lost, repeated, refuted }).toEqual({ lost: [], repeated: [], refuted: [] })
-  return { rejected }
+  return rejected
 }
 
 /** Writes to each cluster while `doing` runs, and expects every acknowledged write to be there exactly once afterwards. */

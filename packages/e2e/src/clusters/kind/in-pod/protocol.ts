@@ -18,6 +18,7 @@ export interface ServerAddress {
 export interface WriteRequest {
   /** The name of an adapter: `switchmaster`, `ioredis`, ... */
   readonly client: string
+  readonly durable: boolean
   readonly key: string
   readonly count: number
   readonly restMs: number

@@ -1,5 +1,6 @@
 import type { TrafficClient } from '../../../clients/adapter.js'
 import { adapterNamed } from '../../../clients/known.js'
+import { switchmasterWith } from '../../../clients/switchmaster.js'
 import { startWriters, type Writers } from '../../../workloads/writers/writers.js'
 import { packHistory } from './pack.js'
 import type { PackedHistory, WriteRequest } from './protocol.js'
@@ -24,9 +25,10 @@ interface Work {
 export class Writing {
   readonly #work = new Map<string, Work>()
 
-  async start({ client: name, key, count, restMs, env }: WriteRequest): Promise<void> {
+  async start({ client: name, durable, key, count, restMs, env }: WriteRequest): Promise<void> {
     if (this.#work.has(key)) throw new Error(`This pod is already writing to ${key}.`)
-    const client = adapterNamed(name).open({ env: { ...environment(), ...env }, key })
+    const adapter = durable ? switchmasterWith(name, { durable }) : adapterNamed(name)
+    const client = adapter.open({ env: { ...environment(), ...env }, key })
     const limit = new Promise<never>((_resolve, reject) =>
       setTimeout(
         () => reject(new Error(`${name} was not ready within ${READY_TIMEOUT_MS} ms.`)),
