@@ -1,6 +1,6 @@
 {{/* Checks that need only the values, and therefore also run under `helm template` and Argo CD. */}}
 {{- define "switchmaster.checkValues" }}
-{{- range $check := list "names" "auth" "users" "image" "features" "redisConf" "quantities" "server" "externalAccess" }}
+{{- range $check := list "names" "auth" "users" "image" "features" "redisConf" "quantities" "server" "externalAccess" "sources" }}
   {{- include (print "switchmaster.check." $check) $ }}
 {{- end }}
 {{- range $group := list "replica" "sentinel" }}{{ include "switchmaster.check.pods" (list $ $group) }}{{ end }}
@@ -72,6 +72,11 @@
   {{- if and $isUsed (include "switchmaster.isBitnamis" $image.repository) }}
     {{- include "switchmaster.warn" (list $ (printf "%s is bitnami's %s, which this chart is not tested with, and whose own settings, such as REDIS_EXTRA_FLAGS, may have no effect. Prefer %s." $path $image.repository $default)) }}
   {{- end }}
+{{- end }}
+{{- /* `helm upgrade --reuse-values` keeps the tag that was the default of the previous chart. */}}
+{{- $exporter := regexFind `^v?1\.[0-9]+\.[0-9]+` .Values.metrics.image.tag }}
+{{- if and .Values.metrics.enabled $exporter (semverCompare "<1.83.0" ($exporter | default "1.0.0")) }}
+  {{- include "switchmaster.warn" (list . (printf "metrics.image.tag is %s, which cannot turn off /scrape, so whoever reaches the exporter can make it connect to any address. Set the tag to %s." .Values.metrics.image.tag (get .Switchmaster.rules.values "metrics.image.tag").default)) }}
 {{- end }}
 {{- if regexMatch `(^|/)redis:([1-5]|6\.0)($|[-.@])` (include "switchmaster.image" (list . .Values.image)) }}
 - image.tag is {{ quote .Values.image.tag }}: use Redis 6.2 or later
@@ -176,6 +181,36 @@
 - externalAccess.addresses.{{ $pod }} is {{ quote $address }}: write a host and a port, like 203.0.113.10:6379
     {{- else if and (regexMatch "^[^:]*[^0-9.:][^:]*:[0-9]+$" $address) (not (or $.Values.useHostnames $.Values.tls.enabled)) }}
 - externalAccess.addresses.{{ $pod }} is a DNS name: set useHostnames to true
+    {{- end }}
+  {{- end }}
+{{- end }}
+{{- end }}
+
+{{/* externalAccess and join admit only the sources that the values name. Without any, their clients would be cut off unnoticed. */}}
+{{- define "switchmaster.check.sources" }}
+{{- $policy := .Values.networkPolicy }}
+{{- $access := .Values.externalAccess }}
+{{- if and $access.enabled (eq $access.service.type "LoadBalancer") (not $access.service.loadBalancerSourceRanges) }}
+- externalAccess.service.loadBalancerSourceRanges is empty: list the networks of the clients, the nodes and the pods, or 0.0.0.0/0 for everybody
+{{- end }}
+{{- if and $policy.enabled (not $policy.allowExternal) }}
+  {{- if and $access.enabled (not $policy.externalFrom) }}
+- networkPolicy.externalFrom is empty, so no external client could connect: list the networks of the clients, the nodes and the load balancers, like [{ipBlock: {cidr: 10.0.0.0/16}}], or set networkPolicy.allowExternal to true for everybody
+  {{- end }}
+  {{- if and .Values.join (not $policy.joinFrom) }}
+- networkPolicy.joinFrom is empty, so the cluster in join could not connect: list its servers and their clients, like [{podSelector: {}}] for all pods of this namespace, or set networkPolicy.allowExternal to true for everybody
+  {{- end }}
+{{- end }}
+{{- $networks := dict "externalAccess.service.loadBalancerSourceRanges" $access.service.loadBalancerSourceRanges }}
+{{- range $key := list "externalFrom" "joinFrom" }}
+  {{- $blocks := list }}
+  {{- range get $policy $key }}{{ with .ipBlock }}{{ $blocks = append $blocks .cidr }}{{ end }}{{ end }}
+  {{- $_ := set $networks (print "networkPolicy." $key) $blocks }}
+{{- end }}
+{{- range $path, $blocks := $networks }}
+  {{- range $blocks }}
+    {{- if not (regexMatch `^(([0-9]{1,3}\.){3}[0-9]{1,3}|[0-9a-fA-F]*:[0-9a-fA-F:.]+)/[0-9]{1,3}$` (toString . | trim)) }}
+- {{ $path }} has {{ toJson . }}: write a network with its prefix length, like 203.0.113.0/24 or 203.0.113.7/32
     {{- end }}
   {{- end }}
 {{- end }}

@@ -94,7 +94,7 @@ render under Argo CD. secretFor in src/render/changes.ts derives the same ones.
     {{- if regexMatch `(?i)(^|\s)([<>#!]|(nopass|reset|resetpass)(\s|$))` $words }}
 - {{ $path }}.{{ $servers }} sets a password, or has a comment: leave that out, because the password comes from the Secret
     {{- else if and (eq $servers "redis") (regexMatch `(^|\s)((?i:allchannels)|&(_|__|__s|__sentinel_*:?)?\*+|&__sentinel__:hello)(\s|$)` $words) }}
-- {{ $path }}.redis lets the user publish on __sentinel__:hello, and so replace the master: name its channels, or write CHANNELS for all others
+- {{ $path }}.redis lets the user publish on __sentinel__:hello, and so replace the master: name its channels, or write CHANNELS for those of all applications
     {{- end }}
   {{- end }}
 {{- end }}

@@ -109,7 +109,10 @@ describe.each(USERS)('on a %s server, %s', (kind, user, reviewed) => {
   it('can run every data command and every one that it needs', async () => {
     const wanted = commands[kind].filter((command) => isDataCommand(command) || reviewed.includes(command.name))
     const names = await permitted(loginOf(kind, user), wanted)
-    expect(wanted.map(({ name }) => name).filter((name) => !names.includes(name))).toEqual([])
+    // These two can write a key that the server has not checked, so only a user with all keys has them.
+    const withheld = kind === 'redis' && user !== 'program' ? ['georadius', 'georadiusbymember'] : []
+    const denied = wanted.map(({ name }) => name).filter((name) => !names.includes(name))
+    expect(denied.sort()).toEqual(withheld)
   })
 })
 

@@ -178,8 +178,8 @@ test.for(SECRETS.flatMap((secret) => HELMS.map((helm) => ({ ...secret, ...helm }
     const running = await containers()
     expect(notes).toContain('has no key program-password and no key listener-password')
     await typeIn(space, program, /^ +password\(\).*\n.*/m.exec(notes)?.[0] ?? 'false')
-    await awaitLogs(space, 'redis', ['added the user program'])
-    await awaitLogs(space, 'sentinel', ['added the user listener'])
+    await awaitLogs(space, 'redis', ['using the new program-password'])
+    await awaitLogs(space, 'sentinel', ['using the new listener-password'])
     const application = await startApplication(space, 'application', APPLICATION)
     expect(await containers()).toEqual(running)
     if (values.includes('haproxy')) {
