@@ -1,5 +1,4 @@
 import { blocks } from '../commands/blocking.js'
-import { effectOf, isDestructive } from '../commands/effects.js'
 import { type CacheRole, specOf } from '../commands/spec.js'
 import type { Sender } from '../connection/process-writes.js'
 import type { CacheStats } from '../delivery/tally.js'
@@ -12,7 +11,6 @@ import { transactionOf } from '../session/transactions.js'
 import { CacheConnection, type ConnectionParts } from './connection.js'
 import { Counters } from './counters.js'
 import type { Fill } from './fill.js'
-import type { KeyEvent } from './mget.js'
 import { Pacer } from './pacer.js'
 import { type Read, Reader } from './reader.js'
 import { changedKeysOf, hasReceived, roleOf } from './role.js'
@@ -57,7 +55,6 @@ export class ClientCache implements Stage {
       interrupted: () => {
         store.clear()
         toucher.clear()
-        this.reader.watches.record('invalidatedAt', null)
         this.reader.sendWaiting()
       },
       passed: () => this.reader.release(),
@@ -87,10 +84,7 @@ export class ClientCache implements Stage {
       if (stream === undefined && this.#mayAnswer(command)) return this.reader.read(command, role === 'reads-keys')
     }
     this.reader.sendWaiting()
-    // A retry is not recorded, because an earlier write would then count as one that follows a pending MGET.
-    // A pipeline's commands are always recorded, because a second exec() reuses the same command objects.
-    const isIssued = isNew || stream !== undefined
-    this.#observe(command, role, stream, isIssued ? this.#eventOf(command, role) : undefined)
+    this.#observe(command, role, stream)
     return next(command, stream)
   }
 
@@ -107,7 +101,7 @@ export class ClientCache implements Stage {
 
   push([type, keys]: readonly unknown[]): boolean {
     if (!this.#connection.isTracking || String(type) !== 'invalidate') return false
-    this.#invalidate(Array.isArray(keys) ? keys : null, 'invalidatedAt')
+    this.#invalidate(Array.isArray(keys) ? keys : null)
     return true
   }
 
@@ -123,29 +117,21 @@ export class ClientCache implements Stage {
   }
 
   /** The client's own writes take effect here when they are issued: the server's invalidation comes after their reply. */
-  #observe(command: Read, role: CacheRole, stream: unknown, event: KeyEvent | undefined): void {
+  #observe(command: Read, role: CacheRole, stream: unknown): void {
     const connection = this.#connection
     const { control, mayBlock, waitsForReplicas, name } = specOf(command)
-    if (role === 'writes-keys' || role === 'writes-arguments') this.#invalidate(changedKeysOf(command, role), event)
+    if (role === 'writes-keys' || role === 'writes-arguments') this.#invalidate(changedKeysOf(command, role))
     else if (role === 'barrier' || (control === 'end' && this.#hasQueuedBarrier)) {
       this.#hasQueuedBarrier = control !== 'end' && transactionOf(command) !== undefined
-      if (event) this.reader.watches.record(event, null)
       connection.barrier(command)
     } else if (role === 'ends-tracking') connection.endsTracking(command)
-    else if (role === 'flush' && !this.#parts.redis.isHandshake(command, stream)) this.#invalidate(null, event)
+    else if (role === 'flush' && !this.#parts.redis.isHandshake(command, stream)) this.#invalidate(null)
     else if (role === 'flush' && name === 'hello') connection.greeting(command)
     // A later read sees what other clients write while this command waits. Its own reply follows their invalidations.
     if ((mayBlock || waitsForReplicas) && blocks(command) && transactionOf(command) === undefined) {
       connection.barriers.count++
       command.stamp = connection.stamp(this.#parts.clock.now())
     }
-  }
-
-  /** What a command does to the watched keys that it can change. */
-  #eventOf(command: Sendable, role: CacheRole): KeyEvent | undefined {
-    if (this.reader.watches.isEmpty) return undefined
-    const namesKeys = role === 'writes-keys' || role === 'writes-arguments'
-    return namesKeys && !isDestructive(effectOf(command)) ? 'extendedAt' : 'overwrittenAt'
   }
 
   /** A client of this process is about to get a reply. This client's own replies follow the invalidations before them. */
@@ -183,16 +169,12 @@ export class ClientCache implements Stage {
     return ours !== undefined && theirs !== undefined && ours !== theirs
   }
 
-  #invalidate(keys: readonly unknown[] | null, event?: KeyEvent): void {
+  #invalidate(keys: readonly unknown[] | null): void {
     const store = this.#store
-    const { watches } = this.reader
-    if (store.size === 0 && watches.isEmpty) return
+    if (store.size === 0) return
     let dropped = keys === null ? store.size : 0
     if (keys === null) store.clear()
-    for (const key of keys?.map(nameOf) ?? [null]) {
-      if (key !== null && store.delete(key)) dropped++
-      if (event && !watches.isEmpty) watches.record(event, key)
-    }
+    for (const key of keys ?? []) if (store.delete(nameOf(key))) dropped++
     if (dropped > 0) this.#counters.invalidated(dropped)
   }
 

@@ -36,7 +36,6 @@ export class Fill {
   readonly #parts: FillParts
   readonly #database: number
   readonly #targets: Target[] = []
-  #positions: Map<Entry<Fill>, number> | undefined
   #followers: Array<() => void> | undefined
   /** The packed reply, or the error. It is kept only for followers. */
   #result: unknown
@@ -68,13 +67,6 @@ export class Fill {
 
   copyOfResult(): unknown {
     return this.#result instanceof Error ? this.#result : unpack(this.#result)
-  }
-
-  /** The part of the packed result that belongs to one of its entries. */
-  resultFor(entry: Entry<Fill>): unknown {
-    if (!this.isByKey || !Array.isArray(this.#result)) return this.#result
-    this.#positions ??= new Map(this.#targets.map((target) => [target.entry, target.position]))
-    return this.#result[this.#positions.get(entry) as number]
   }
 
   /** Calls `follower` right after the read's own caller has been given the result. */

@@ -1,16 +1,14 @@
 import type { Clock } from '../base/clock.js'
 import { type Context, currentContext } from '../base/context.js'
-import { SwitchmasterError } from '../base/errors.js'
 import type { Adapter } from '../ioredis/adapter.js'
-import { encodingOf, partOf, type Sendable } from '../ioredis/command.js'
+import { encodingOf, type Sendable } from '../ioredis/command.js'
 import type { Send } from '../ioredis/stage.js'
 import type { CacheKeys } from '../options/cache.js'
-import { databaseOf, type Session } from '../session/session.js'
+import type { Session } from '../session/session.js'
 import type { Stamp } from './connection.js'
 import type { Counters } from './counters.js'
 import { Fill, type FillParts, OTHER_TYPE } from './fill.js'
 import { keyFilter } from './key-filter.js'
-import { Assembly, elementOf, KeyWatches, type Source } from './mget.js'
 import type { Pacer } from './pacer.js'
 import { type Entry, TOO_LARGE } from './store.js'
 import type { Toucher } from './toucher.js'
@@ -54,7 +52,6 @@ type Use = 'hit' | 'wait' | 'follow' | 'none'
 
 /** Answers cacheable reads: from the store, from a request in flight, or with a request that fills the store. */
 export class Reader {
-  readonly watches: KeyWatches = new KeyWatches()
   readonly #parts: ReaderParts
   readonly #isCached: (key: string) => boolean
   /** The database of the client's options. */
@@ -153,43 +150,21 @@ export class Reader {
     return this.#send(command, now)
   }
 
+  /** MGET is atomic, so it fetches all of its keys if one is missing. */
   #lookByKey(lookup: Lookup, now: number): unknown {
     const { store, counters } = this.#parts
     const { command, keys, signature } = lookup
     const entries = keys.map((key) => store.get(key, signature, now))
     const uses = entries.map((entry) => this.#useOf(entry, lookup))
     if (uses.every((use) => use === 'hit')) {
-      const reply = entries.map((entry) => elementOf(entry?.value))
+      const reply = entries.map((entry) => (entry?.value === OTHER_TYPE ? null : unpack(entry?.value)))
       return this.#hit(lookup, entries as Entry<Fill>[], reply, now)
     }
     if (uses.every((use) => use === 'wait')) return this.#wait(lookup)
     counters.miss()
-    const missing: number[] = []
-    const sources = entries.map((entry, position): Source => {
-      if (!entry || (uses[position] !== 'hit' && uses[position] !== 'follow')) return missing.push(position) - 1
-      if (!entry.request) this.#touch(entry, lookup.database)
-      return { entry, fill: entry.request }
-    })
-    if (missing.length === keys.length) return this.#fetchByKey(lookup, now)
-    const pick = <T>(all: readonly T[]): T[] => missing.map((position) => all[position] as T)
-    const part: Read | undefined = missing.length > 0 ? partOf(command, pick(command.args)) : undefined
-    const assembly = new Assembly(sources, part, this.watches.watch(command, keys))
-    assembly.whenAnswered(
-      (error) => command.isSettled || this.#share(command, error ?? this.#assemble(command, assembly)),
-    )
-    if (part) {
-      part.fill = null
-      this.#fetchByKey({ ...lookup, command: part, keys: pick(keys) }, now)
-    }
-    return this.#unsent(command)
-  }
-
-  /** Sends an MGET of which no key is cached. */
-  #fetchByKey(lookup: Lookup, now: number): unknown {
-    const { command, keys, signature } = lookup
     for (const [position, key] of keys.entries()) {
       // A key that occurs twice has an entry by now.
-      const known = this.#parts.store.get(key, signature, now)
+      const known = store.get(key, signature, now)
       if (this.#isCached(key) && (!known || known.request?.command.isSettled))
         this.#reserve(lookup, [key], position, now)
     }
@@ -228,22 +203,10 @@ export class Reader {
     return command.promise
   }
 
-  /** Gives a follower a reply, or the error of its leader. `undefined` means that it has to be sent after all. */
+  /** Gives a follower the reply or the error of its leader. */
   #share(command: Read, result: unknown): void {
-    if (result === undefined) this.#parts.next(command)
-    else if (result instanceof Error) command.reject(result)
+    if (result instanceof Error) command.reject(result)
     else this.#parts.redis.answer(command, result)
-  }
-
-  /** Returns `undefined` if the MGET has to be sent again as a whole. */
-  #assemble(command: Read, assembly: Assembly): unknown {
-    const reply = assembly.complete()
-    const { session } = this.#parts
-    // A read whose reply is lost may see later additions. The request that it has followed can have failed for another key.
-    const ignoresAdditions = reply instanceof SwitchmasterError && reply.code === 'REPLY_LOST'
-    const isInOrder = !assembly.seesLaterWrite({ ignoresAdditions }) && databaseOf(command) === session.database.index
-    const mayRepeat = isInOrder && session.executesCommands && session.isOpen && !session.isBlocked
-    return mayRepeat && (reply instanceof Error || assembly.isTorn) ? undefined : reply
   }
 
   #reserve({ command, signature, database }: Lookup, keys: readonly string[], position: number, now: number): void {

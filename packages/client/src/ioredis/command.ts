@@ -448,18 +448,6 @@ export const copyOf = (command: Sendable): Sendable => {
   return copy
 }
 
-/**
- * A command that does a part of another's work, with some of its arguments. It is traced, timed and retried like a command of
- * the application, but has no caller, so its reply is not transformed.
- */
-export const partOf = (command: Sendable, args: readonly unknown[]): Sendable => {
-  const { name, replyEncoding, database, resend } = inside(command)
-  const part = new Command(name, [...args], replyEncoding)
-  return Object.assign(part, { database, resend, isIssued: true, collector: ignore, transformReply: unchanged })
-}
-
-const unchanged = (reply: unknown): unknown => reply
-
 /** The size of a command's arguments, with one byte for each character. */
 export const sizeOf = ({ args }: Call): number =>
   args.reduce<number>((sum, arg) => sum + (arg instanceof Uint8Array ? arg.length : String(arg).length), 0)

@@ -77,7 +77,7 @@ describe.each(['sentinel', 'plain'])('a %s client with a cache', (kind) => {
     ])
   })
 
-  it('fetches only the missing keys of an MGET, and shares them with GET', async () => {
+  it('fetches all keys of an MGET if one is missing, and shares them with GET', async () => {
     await other.pipeline().mset({ a: 1, b: 2, c: 3 }).rpush('l', 1).exec()
     await using redis = await open()
     await warm(redis, () => redis.get('b'))
@@ -86,7 +86,7 @@ describe.each(['sentinel', 'plain'])('a %s client with a cache', (kind) => {
       monitor.on('monitor', (_, args: string[]) => args[0] === 'mget' && resolve(args)),
     )
     expect(await redis.mget('a', 'b', 'l', 'c')).toEqual(['1', '2', null, '3'])
-    expect(await asked).toEqual(['mget', 'a', 'l', 'c'])
+    expect(await asked).toEqual(['mget', 'a', 'b', 'l', 'c'])
     monitor.disconnect()
     expect(await traced(redis, () => redis.mget('l', 'c'))).toEqual([[null, '3'], 'hit'])
     expect(await traced(redis, () => redis.get('a'))).toEqual(['1', 'hit'])
@@ -102,7 +102,7 @@ describe.each(['sentinel', 'plain'])('a %s client with a cache', (kind) => {
     start.subscribe(onStart)
     const reply = redis.mget('a', 'b')
     start.unsubscribe(onStart)
-    expect([await reply, seen]).toMatchObject([[null, null], [{ command: 'mget', args: { length: 1 } }]])
+    expect([await reply, seen]).toMatchObject([[null, null], [{ command: 'mget', args: { length: 2 } }]])
     await expect(redis.mget('a', 'forbidden')).rejects.toThrow('NOPERM')
     await warm(redis, () => redis.get('a'))
     redis.stream.pause()
@@ -110,12 +110,12 @@ describe.each(['sentinel', 'plain'])('a %s client with a cache', (kind) => {
     redis.stream.resume()
   })
 
-  it('does not mix the values from before and after an MSET', async () => {
+  it.each([false, true])('does not mix the values from before and after an MSET; own write: %s', async (writes) => {
     await using redis = await open()
     for (let round = 1; round <= 200; round++) {
       await redis.get(`a${round}`)
       const written = other.mset(`a${round}`, 1, `b${round}`, 1)
-      const [a, b] = await redis.mget(`a${round}`, `b${round}`)
+      const [[a, b]] = await Promise.all([redis.mget(`a${round}`, `b${round}`), writes && redis.del(`b${round}`)])
       expect(a).toBe(b)
       await written
     }
