@@ -107,6 +107,8 @@ export type ScriptReply =
   | 'counter'
   /** The reply is such a value and its increment, or two doubles. */
   | 'increment'
+  /** The reply is a time or an index that a Lua number may be too small for, and that nothing else shows exactly. */
+  | 'wide'
   /** RESP3 has a boolean in place of 0 or 1. */
   | 'boolean'
   /** It has to call the command with RESP3 if the connection uses that. */
@@ -221,6 +223,7 @@ const BATCHING: Column<Batching> = {
 const SCRIPT_REPLY: Column<ScriptReply> = {
   counter: 'incr decr incrby decrby hincrby',
   increment: 'increx',
+  wide: 'expiretime pexpiretime arinsert arring arcount',
   boolean: 'vadd vrem vsetattr vismember',
   typed: `zadd zincrby zpopmin zpopmax zmpop zmove zscore zrank zrevrank zrange zrangebyscore zrevrange zrevrangebyscore
     zrandmember zdiff zinter zunion hrandfield`,
@@ -229,8 +232,8 @@ const SCRIPT_REPLY: Column<ScriptReply> = {
   pairs: 'xread xreadgroup',
   plain: `getrange bitcount bitpos hkeys hvals hstrlen httl hpttl lindex lpos lrange smembers srandmember sdiff sinter sunion
     sintercard zcount zlexcount zrangebylex zrevrangebylex zintercard geodist geohash xlen xrange xrevrange xpending pfcount
-    dump touch object sort sort_ro bitfield_ro expiretime pexpiretime hexpiretime hpexpiretime dbsize keys randomkey time ping echo flushall flushdb ${SCANS}
-    substr digest arcount arget armget argetrange arlastitems vcard vdim vgetattr vrange vrandmember`,
+    dump touch object sort sort_ro bitfield_ro hexpiretime hpexpiretime dbsize keys randomkey time ping echo flushall flushdb ${SCANS}
+    substr digest arget armget argetrange arlastitems vcard vdim vgetattr vrange vrandmember`,
 }
 
 // Every other write may remove data.

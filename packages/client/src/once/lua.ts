@@ -192,6 +192,7 @@ for step = 1, #plan, 4 do
       elseif mode == ${MODES.counter} and kind == 'number' then
         local exact = size == 3 and call('hget', words[at + 1], words[at + 2]) or call('get', words[at + 1])
         if type(exact) == 'string' then reply = exact end
+      elseif kind == 'number' and math.abs(reply) >= 2^63 then reply = string.format('%.0f', reply)
       end
       sorted = sorted or {}
       sorted[i] = true

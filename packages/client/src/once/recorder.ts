@@ -301,7 +301,9 @@ export class Recorder {
     if (form === undefined || (blocks(call) && !this.mayStandIn) || form.args.length >= MAX_WORDS) return false
     // Lua would copy a large value for a reply that is known anyway.
     const isKnown = data.length > MAX_REPLY_BYTES && kind !== 'member' && alwaysSucceeds(command)
-    return specOf(form).scriptReply !== undefined && !isKnown
+    const { scriptReply } = specOf(form)
+    // Without `stringNumbers`, ioredis rounds such a reply too.
+    return scriptReply !== undefined && !isKnown && !(scriptReply === 'wide' && this.#redis.options.stringNumbers)
   }
 
   /** The same for the commands of a transaction, which the server would not run at all if one of them were invalid. */
@@ -562,7 +564,7 @@ export class Recorder {
     if (scriptReply === 'decimal' && this.#redis.protocol === 3) return this.#doublesIn(reply, depthOf(name))
     if (name.startsWith('bitfield') && Array.isArray(reply))
       return joinHalves(command, reply, (digits) => this.#integerOf(digits))
-    if (scriptReply === 'counter' && Buffer.isBuffer(reply)) return this.#integerOf(String(reply))
+    if ((scriptReply === 'counter' || scriptReply === 'wide') && Buffer.isBuffer(reply)) return this.#integerOf(String(reply))
     if (scriptReply === 'increment' && Array.isArray(reply)) return this.#incrementIn(reply)
     if (scriptReply === 'boolean' && this.#redis.protocol === 3 && !isError(reply))
       return this.#decodesTypes ? Number(reply) === 1 : Number(reply)
