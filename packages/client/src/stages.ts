@@ -7,6 +7,7 @@ import { AutoPipelineCounter } from './connection/auto-pipelining.js'
 import type { TopologyConnector } from './connection/connector.js'
 import { type ProcessWrites, processWrites } from './connection/process-writes.js'
 import { SilenceGuard } from './connection/silence-guard.js'
+import { StandaloneGuard } from './connection/standalone-guard.js'
 import { Authentication } from './credentials/authentication.js'
 import { DirectLogin } from './credentials/direct-login.js'
 import { Delivery } from './delivery/delivery.js'
@@ -39,6 +40,7 @@ export interface Stages {
   readonly silence?: SilenceGuard
   readonly authentication: Authentication
   readonly login?: DirectLogin | undefined
+  readonly guard?: StandaloneGuard
   readonly subscriber?: Subscriber
   readonly delivery?: Delivery
   readonly retries?: DirectRetries
@@ -68,6 +70,8 @@ const ORDER: ReadonlyArray<Exclude<keyof Stages, 'loss'>> = [
   'authentication',
   // credentials/direct-login.ts, with `standalone` and `credentials`. reply: notices that the server has refused them.
   'login',
+  // connection/standalone-guard.ts, with `standalone`. status: refuses a server that has replicas.
+  'guard',
   // pubsub/subscriber.ts. send, input, divert, status: hands messages over to the next master, or reports the gap.
   'subscriber',
   // delivery/delivery.ts. send, input, reply, timeout, status: holds, retries and rejects commands during a failover.
@@ -157,6 +161,7 @@ const directStages = ({ redis, origin }: Setting, session: Session): Stages => {
     session,
     authentication: renewingAuthentication(redis, origin, standalone.timing, session),
     login: standalone.credentials && new DirectLogin(redis, origin.secrets, clock),
+    guard: new StandaloneGuard(redis),
     retries: new DirectRetries(redis, standalone.resend),
   }
 }

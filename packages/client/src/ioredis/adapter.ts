@@ -462,6 +462,11 @@ export class Adapter {
     this.#client.disconnect()
   }
 
+  /** Rejects the waiting commands with the error, emits it, and tries another connection. */
+  refuseConnection(error: Error): void {
+    this.#client.recoverFromFatalError(error, error)
+  }
+
   /** The failed attempts so far no longer count toward `maxRetriesPerRequest`. */
   forgetAttempts(): void {
     this.#client.retryAttempts = 0

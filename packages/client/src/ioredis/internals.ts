@@ -93,6 +93,7 @@ export interface Internals extends Pick<EventEmitter, 'emit' | 'listeners'> {
   commitHandoff(...args: unknown[]): void
   setSocketTimeout(): void
   armSocketTimeout(): void
+  recoverFromFatalError(commandError: Error, error: Error): void
   /** `connect()` without tracing. */
   _connect(): Promise<void>
   /** Sends INFO until the server has loaded its data. */
@@ -103,7 +104,7 @@ export interface Internals extends Pick<EventEmitter, 'emit' | 'listeners'> {
 export const MEMBERS: Readonly<Record<string, { readonly methods?: string; readonly fields?: string }>> = {
   Redis: {
     methods: `sendCommand setStatus handleReconnection flushQueue flushOfflineQueue commitHandoff setSocketTimeout
-      armSocketTimeout silentEmit _connect _readyCheck _buildBatchContext`,
+      armSocketTimeout silentEmit recoverFromFatalError _connect _readyCheck _buildBatchContext`,
     fields: `connector stream dataHandler commandQueue offlineQueue condition select auth handshake protocol subscriber
       maintenanceManager isWritePaused reconnectTimeout retryAttempts manuallyClosing socketTimeoutTimer firstError`,
   },

@@ -1,5 +1,5 @@
 import { createPool, type Options, Redis } from '@switchmaster/client'
-import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest'
+import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { until } from '../../../e2e/src/base/wait.js'
 import { type LocalCluster, startLocal } from '../../../e2e/src/index.js'
 import { Relay } from './relay.js'
@@ -121,6 +121,19 @@ it('is named by the errors of durable() without it', async () => {
   expect(() => redis.durable(ALL)).toThrow('SWITCHMASTER_STANDALONE')
   await expect(redis.durable({ replicas: 1, timeoutMs: 50 }).incr('n')).rejects.toThrow('SWITCHMASTER_STANDALONE')
 })
+
+it.each<Options>([{ durable: true }, { protocol: 2 }, { enableReadyCheck: false }])(
+  'refuses a server that has replicas, with %j',
+  async (options) => {
+    const key = `refused:${prefixes++}`
+    const redis = standalone({ ...placeOf(cluster.master), ...options })
+    onTestFinished(() => redis.disconnect())
+    const errors = errorsOf(redis)
+    for (const _ of [1, 2]) await expect(redis.incr(key)).rejects.toThrow('This server has replicas')
+    expect(errors.map(codeOf)).toContain('CONFIG_INVALID')
+    if (options.enableReadyCheck !== false) expect(await cluster.command(cluster.master, 'GET', key)).toBe(null)
+  },
+)
 
 it('still requires the replicas on a client with sentinels', async () => {
   const demand = { replicas: 2, timeoutMs: 200 }
