@@ -295,11 +295,12 @@ export class Channel {
     const isStalled = stalledSince !== undefined
     if (isStalled ? this.#isOccupied || redis.isResp2Subscriber : backlog.last.since < since) return
     const now = clock.now()
-    const isValid = (): boolean => this.#stall?.since === since && this.#stall.isValid(now)
+    const terms = { since, hasLimits: !obstacles.isCatchingUp }
+    const isValid = (): boolean => this.#stall?.isValid(terms, now) === true
     const mayPass = ({ call, command }: Entry): boolean => !blocks(call) && !this.#sender.isDurableRead(command)
     const sourceOf = (command: Sendable): string | undefined => recorder.scriptOf(command)?.source
     if (!isValid() && (this.#stall?.isReplaceable(now) ?? true))
-      this.#stall = new Stall(backlog, since, now, isStalled ? mayPass : undefined, sourceOf)
+      this.#stall = new Stall(backlog, terms, now, isStalled ? mayPass : undefined, sourceOf)
     const stall = this.#stall
     if (!stall || !isValid()) return
     const { excess, leaving } = stall.examine(connector.access.settings.failover, session.isWatchedOnServer)
@@ -568,6 +569,8 @@ export class Channel {
     const lacksReplicas = waitsForResync && !obstacles.isFailingOver && !this.#isLeaving
     const { resync } = connector.watch.replication
     const longestMs = now - since + (this.backlog.first?.waitedBeforeMs ?? 0)
+    const { resyncTimeoutMs } = connector.access.settings.failover
+    if (lacksReplicas && obstacles.isCatchingUp && longestMs < resyncTimeoutMs) return
     if (lacksReplicas && resync.allowsWaiting(connector, longestMs, Math.min(doubtMs, waitMs))) return
     for (const entry of this.backlog) {
       const waited = this.waitedMs(entry, now)

@@ -42,6 +42,11 @@ export class Obstacles {
     return this.#refusal?.error
   }
 
+  /** Whether the only obstacle is that the replicas are behind, and they make progress. */
+  get isCatchingUp(): boolean {
+    return this.#rounds.shortage?.isCatchingUp === true && this.#refusal === undefined && !this.isFailingOver
+  }
+
   get isFailingOver(): boolean {
     return this.#failoverSince !== undefined
   }

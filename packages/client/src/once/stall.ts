@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util'
 import { specOf } from '../commands/spec.js'
 import type { Sendable } from '../ioredis/command.js'
 import type { Failover } from '../options/types.js'
@@ -11,6 +12,13 @@ const FRESH_MS = 50
 
 /** A new count takes time in proportion to the backlog, so it waits a millisecond for each this many entries. */
 const ENTRIES_PER_MS = 200
+
+/** What a stall does with the commands. A change of these needs a new stall. */
+export interface Terms {
+  /** When the obstacle was known. The limits apply to the commands that were issued after that. */
+  readonly since: number
+  readonly hasLimits: boolean
+}
 
 /** A pipeline waits whole or not at all. */
 const unitsOf = (entries: readonly Entry[]): Entry[][] => {
@@ -38,10 +46,9 @@ const mayLeave = ({ kind, route }: Entry): boolean => !route && kind !== 'member
  * many. It looks at each entry once, and is valid for as long as that write is the first of the backlog.
  */
 export class Stall {
-  /** When the obstacle was known. The limits apply to the commands that were issued after that. */
-  readonly since: number
   commands = 0
   bytes = 0
+  readonly #terms: Terms
   readonly #backlog: Backlog
   /** `undefined` if every read keeps its place. */
   readonly #mayPass: ((read: Entry) => boolean) | undefined
@@ -61,12 +68,12 @@ export class Stall {
 
   constructor(
     backlog: Backlog,
-    since: number,
+    terms: Terms,
     now: number,
     mayPass: ((read: Entry) => boolean) | undefined,
     sourceOf: SourceLookup,
   ) {
-    this.since = since
+    this.#terms = terms
     this.#backlog = backlog
     this.#mayPass = mayPass
     this.#barrier = new ReadBarrier(sourceOf)
@@ -75,7 +82,8 @@ export class Stall {
     this.#madeAt = now
   }
 
-  isValid(now: number): boolean {
+  isValid(terms: Terms, now: number): boolean {
+    if (!isDeepStrictEqual(terms, this.#terms)) return false
     const { first, added, epoch } = this.#backlog
     const isStale = added > this.#last && now - this.#madeAt >= FRESH_MS && this.isReplaceable(now)
     return this.#first === first?.sequence && this.#epoch === epoch && !isStale
@@ -93,7 +101,7 @@ export class Stall {
   examine({ maxHeldCommands, maxHeldBytes }: Failover, isWatching: boolean): { excess: Entry[]; leaving: Entry[] } {
     const [excess, leaving]: [Entry[], Entry[]] = [[], []]
     const isHeld = ({ isWaiting, since, position, command }: Entry): boolean =>
-      isWaiting && since >= this.since && position === 0 && !command.isOwn && !command.isSettled
+      isWaiting && since >= this.#terms.since && position === 0 && !command.isOwn && !command.isSettled
     const entries = this.#backlog.after(this.#last)
     this.#last = this.#backlog.added
     for (const { command } of entries) this.#repeats.set(command, this.#repeats.has(command))
@@ -101,7 +109,7 @@ export class Stall {
       const waiting = unit.filter((entry) => isHeld(entry) && !this.#isIndependent(entry))
       const bytes = waiting.reduce((sum, { data }) => sum + data.length, this.bytes)
       const isOver = this.commands + waiting.length > maxHeldCommands || bytes > maxHeldBytes
-      const isRejected = isOver && waiting.length > 0
+      const isRejected = isOver && waiting.length > 0 && this.#terms.hasLimits
       if (!isRejected) {
         this.commands += waiting.length
         this.bytes = bytes

@@ -10,6 +10,8 @@ export interface Count {
   readonly reason?: string | undefined
   /** Defined if enough replicas have the write, and only the sentinels' word is missing. Tells whether that has come. */
   readonly isVouchedFor?: () => boolean
+  /** Whether a replica that lacks the write is merely behind, and makes progress. */
+  readonly isCatchingUp?: boolean
 }
 
 const describe = ({ address, priority, isListed, isDown }: Standing): string => {

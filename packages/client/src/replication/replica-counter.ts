@@ -11,6 +11,7 @@ import {
   parseMasterRole,
   replicationIn,
 } from '../server/replication.js'
+import { type CatchUp, catchUpAfter } from './catch-up.js'
 import { type Count, countReplicas, replicasFor } from './count.js'
 import type { KnownReplica } from './known-replicas.js'
 import type { ReplicationMonitor } from './monitor.js'
@@ -71,6 +72,8 @@ export class ReplicaCounter {
   readonly #shortAt = new Map<ReplicaCount, number>()
   /** A client without sentinels shares its permissions with no other. */
   readonly #ownPermissions = new UserPermissions()
+  /** Defined while the rounds fall short. */
+  #catchUp: CatchUp | undefined
 
   constructor(client: CountingClient | undefined, clock: Clock) {
     this.#client = client
@@ -130,7 +133,7 @@ export class ReplicaCounter {
         if (!before || !after) return { required: least, reached: 0, reason: 'the master has become a replica' }
         onSample?.(after, sentAt)
         const covering = Math.min(offset, offsetOfWrites(before, Number(waited), after))
-        const result = remember(this.#count(count, after.replicas, covering), waited)
+        const result = remember(this.#countWithProgress(count, after.replicas, covering), waited)
         return { ...result, offset: covering, at: (earlier) => this.#count(count, after.replicas, earlier) }
       },
     }
@@ -147,9 +150,23 @@ export class ReplicaCounter {
         const online = connectedReplicas(info).filter(({ isOnline }) => isOnline)
         const at = (covering: number): Count => this.#count(count, online, covering)
         const covering = offset ?? replicationIn(info).offset
-        return { ...at(covering), offset: covering, at }
+        return { ...this.#countWithProgress(count, online, covering), offset: covering, at }
       },
     }
+  }
+
+  #countWithProgress(count: ReplicaCount, connected: readonly ConnectedReplica[], offset: number): Count {
+    const result = this.#count(count, connected, offset)
+    if (result.reached >= result.required) {
+      this.#catchUp = undefined
+      return result
+    }
+    const isDown = ({ address }: ConnectedReplica): boolean =>
+      this.#known.some((known) => known.isDown && sameAddress(known.announced, address))
+    const behind = connected.filter((replica) => replica.offset < offset && !isDown(replica))
+    const now = this.#clock.now()
+    this.#catchUp = catchUpAfter(this.#catchUp, behind, offset, now)
+    return now < this.#catchUp.until ? { ...result, isCatchingUp: true } : result
   }
 
   /** Counts the master's online replicas that have acknowledged `offset`. */
