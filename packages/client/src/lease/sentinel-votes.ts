@@ -1,6 +1,6 @@
 import { type Address, sameAddress } from '../base/address.js'
 import type { Clock } from '../base/clock.js'
-import { type MasterAnswer, masterQuestion, type Reply, readMaster, type Translate } from '../sentinels/answer.js'
+import { type MasterAnswer, masterQuestion, neededToLead, type Reply, readMaster, type Translate } from '../sentinels/answer.js'
 import type { Commands } from '../server/exchange.js'
 import type { SentinelCounts } from './warnings.js'
 import type { SentinelWitness } from './write-lease.js'
@@ -74,13 +74,12 @@ export class SentinelVotes implements SentinelWitness {
     return this.#parts.sentinels.longestRoundTripMs
   }
 
-  /** A sentinel has described the master. To lead a failover, it needs its quorum and a majority of those that it lists. */
-  heard(sentinel: string, { sentinels, quorum }: Pick<MasterAnswer, 'sentinels' | 'quorum'>): void {
+  /** A sentinel has described the master. */
+  heard(sentinel: string, answer: Pick<MasterAnswer, 'sentinels' | 'quorum'>): void {
     const views = this.#parts.views()
     for (const bySentinel of [this.#elections, this.#namedAt])
       for (const other of bySentinel.keys()) if (!views.has(other)) bySentinel.delete(other)
-    const count = sentinels.length + 1
-    this.#elections.set(sentinel, { listed: count, needed: Math.max(quorum, Math.floor(count / 2) + 1) })
+    this.#elections.set(sentinel, { listed: answer.sentinels.length + 1, needed: neededToLead(answer) })
     const elections = [...this.#elections.values()]
     const listed = Math.max(...elections.map((election) => election.listed))
     this.#counts = {

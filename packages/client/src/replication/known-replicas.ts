@@ -16,8 +16,8 @@ export interface KnownReplica {
   /** Whether it has not answered the sentinels for `down-after-milliseconds`. */
   readonly isDown: boolean
   /**
-   * Whether it is down for another reason than a partition: a majority of all sentinels has held it down, or this process
-   * has never known it to be up. The sentinels on the minority side hold down the very replica that the others promote.
+   * Whether it is down for another reason than a partition: a majority of all sentinels has held it down, or one that is in
+   * contact with its peers. The sentinels on the minority side hold down the very replica that the others promote.
    */
   readonly isGone: boolean
   /** Whether the sentinels list it, or are certain to do so before their next failover. */
@@ -38,7 +38,7 @@ const fromListing = (replica: Replica, before: KnownReplica | undefined, isDownF
     runId: runid || before?.runId,
     priority: runid ? replica.priority : before?.priority,
     isDown,
-    isGone: isDown && ((before?.isGone ?? true) || isDownForMost(announced)),
+    isGone: isDown && (before?.isGone === true || isDownForMost(announced)),
     isListed: true,
     unlistedSince: undefined,
   }

@@ -62,6 +62,8 @@ export type Answer =
       /** Whom this sentinel is about to promote in its place: told by the leader of a failover, while that is under way. */
       readonly candidate: Address | undefined
       readonly sentinels: readonly Listed[]
+      /** For how long each of those has owed this sentinel a reply; `Infinity` if it is down or not connected. */
+      readonly peerSilencesMs?: readonly number[]
       readonly replicas: readonly Replica[]
       /** The run id of the master, where this sentinel has spoken with it; it tells two nodes behind one address apart. */
       readonly masterRunId: string | undefined
@@ -81,6 +83,10 @@ export type Answer =
 
 /** The answer of a sentinel that knows the master name. */
 export type MasterAnswer = Extract<Answer, { type: 'master' }>
+
+/** To lead a failover, a sentinel needs its quorum, and a majority of those that it lists and itself. */
+export const neededToLead = ({ sentinels, quorum }: Pick<MasterAnswer, 'sentinels' | 'quorum'>): number =>
+  Math.max(quorum, Math.floor((sentinels.length + 1) / 2) + 1)
 
 /** Maps an address that Sentinel tells to one that can be reached from here (ioredis' `natMap`). */
 export type Translate = (address: Address) => Address
@@ -124,15 +130,15 @@ export const readAnswer = (replies: readonly Reply[], translate: Translate): Ans
   const record = asRecord(master?.[1])
   const claim = { address: readMaster(address, translate), epoch: toNumber(record['config-epoch']) }
   const listed = asReplicaRecords(replicas?.[1]).map((replica) => readReplica(replica, translate))
+  const peers = asRecords(sentinels?.[1]).filter(({ ip, port }) => ip !== undefined && port !== undefined)
   // The leader of a failover still has the old master's record here, and another address than in its first answer.
   const isOfClaim = record.ip === host && record.port === port
   return {
     type: 'master',
     claim,
     candidate: candidateOf(record, listed, claim.address),
-    sentinels: asRecords(sentinels?.[1])
-      .filter(({ ip, port }) => ip !== undefined && port !== undefined)
-      .map(({ ip, port, runid }) => ({ address: translate(toAddress(ip, port)), runId: runid || undefined })),
+    sentinels: peers.map(({ ip, port, runid }) => ({ address: translate(toAddress(ip, port)), runId: runid || undefined })),
+    peerSilencesMs: peers.map((peer) => (isUnreachable(peer) ? Infinity : toNumber(peer['last-ping-sent']))),
     replicas: listed,
     masterForMs: isOfClaim && record['role-reported'] === 'master' ? toNumber(record['role-reported-time']) : undefined,
     masterRunId: (isOfClaim && record.runid) || undefined,
@@ -154,6 +160,8 @@ const candidateOf = (master: SentinelRecord, replicas: readonly Replica[], addre
 /** What Sentinel says of a server's state, like `s_down`. */
 export const hasFlag = ({ flags = '' }: SentinelRecord, flag: string): boolean => flags.split(',').includes(flag)
 
+const isUnreachable = ({ flags = '' }: SentinelRecord): boolean => /disconnected|s_down|o_down/.test(flags)
+
 const countOf = (reply: Reply | undefined): number => (Array.isArray(reply?.[1]) ? reply[1].length : 0)
 
 const isUnknownName = (address: Reply | undefined, master: Reply | undefined): boolean =>
@@ -161,7 +169,7 @@ const isUnknownName = (address: Reply | undefined, master: Reply | undefined): b
 
 const readReplica = (record: SentinelRecord, translate: Translate): Replica => ({
   ...translate(toAddress(record.ip, record.port)),
-  status: /disconnected|s_down|o_down/.test(record.flags ?? '') ? 'down' : 'up',
+  status: isUnreachable(record) ? 'down' : 'up',
   offset: toNumber(record['slave-repl-offset']),
   priority: toNumber(record['slave-priority']),
   record,

@@ -22,6 +22,7 @@ import { isDeciding, witnessOf } from './believe.js'
 import { Followers } from './followers.js'
 import { MasterFacts } from './master-facts.js'
 import { observationOf } from './observe.js'
+import { PeerContacts } from './peer-contacts.js'
 import { candidatesToAsk } from './pending.js'
 import { mayComeUnannounced } from './phase.js'
 import { ReplicaLists } from './replica-lists.js'
@@ -99,6 +100,7 @@ export class MasterWatch {
   readonly #replicas = new ReplicaLists()
   readonly #suspicions = new Suspicions()
   readonly #votes: SentinelVotes
+  readonly #peerContacts = new PeerContacts()
   /** Whether a majority of the sentinels has named the master since it last changed. */
   #wasAgreed = false
   /** Whether a demoted master has cut the sentinels' backoff short since the last of them was lost. */
@@ -225,13 +227,15 @@ export class MasterWatch {
   /** Whether the sentinels may have been replacing the master at this time, with or without this process's knowledge. */
   mayHaveFailedOver(at: number): boolean {
     if (at < this.switchedAt) return true
-    // The write lease does without the sentinels in the same cases.
-    if (this.#policy.isolation === 'serve' || this.#votes.shortage || this.#isMasterNew) return false
+    if (this.#policy.isolation === 'serve' || this.#isMasterNew) return false
+    // A process that has reached too few sentinels may have started in a partition. One of them can tell.
+    const isRelayed = this.#votes.shortage !== undefined
     const evidence = {
       master: this.master,
       views: this.#state.views,
-      contactWith: (sentinel: string) => this.#sentinels.contactWith(sentinel),
-      enough: this.#votes.enough,
+      contactWith: (sentinel: string) =>
+        isRelayed ? this.#peerContacts.of(sentinel) : this.#sentinels.contactWith(sentinel),
+      enough: isRelayed ? 1 : this.#votes.enough,
       downAfterMs: this.facts.downAfterMs,
       suspectedAt: this.#suspectedAt,
     }
@@ -244,7 +248,8 @@ export class MasterWatch {
     if (now < this.#nextRenewalAt) return
     this.#nextRenewalAt = now + RENEWAL_SHARE * trustMs(this.facts.downAfterMs)
     const answeredBy = this.#nextRenewalAt + this.#sentinels.longestRoundTripMs
-    if (this.isMasterSuspected || this.isIsolated || !this.mayHaveFailedOver(answeredBy)) return
+    const isInVain = this.isMasterSuspected || (this.isIsolated && !this.#votes.shortage)
+    if (isInVain || !this.mayHaveFailedOver(answeredBy)) return
     this.#nextRenewalAt = answeredBy
     this.refresh()
   }
@@ -447,6 +452,8 @@ export class MasterWatch {
       return
     }
     this.#noteMode(sentinel, answer)
+    this.#peerContacts.keepOnly((each) => this.#state.views.has(each))
+    this.#peerContacts.heard(sentinel, answer, this.#world.clock.now())
     const isEarly = this.master === undefined
     if (isEarly) {
       // A process that was still loading may have used up the budget before its first answer, so half of it always remains.
@@ -535,8 +542,10 @@ export class MasterWatch {
   }
 
   #updateKnownReplicas(): void {
+    const { views } = this.#state
     const isDownForMost = (replica: Address): boolean =>
-      isMajority(this.#replicas.countDown(replica), this.#state.views)
+      isMajority(this.#replicas.countDown(replica), views) ||
+      [...views].some(([sentinel, { status }]) => status === 'live' && this.#peerContacts.holdsDown(sentinel, replica))
     this.replication.knownReplicas.update(this.master, this.replicas, this.#world.clock.now(), isDownForMost)
   }
 

@@ -4,7 +4,7 @@ import type { View } from './state.js'
 import { namesAsMaster } from './views.js'
 
 /** A failover goes on when its cause has ended. By this time, its leader has told the other sentinels of the promotion. */
-const SPREAD_MS = 3000
+export const SPREAD_MS = 3000
 
 /** The sentinels can differ in `down-after`, so a long one is not relied on. */
 const MAX_TRUST_MS = 2000
