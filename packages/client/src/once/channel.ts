@@ -16,12 +16,13 @@ import type { MarkerProgress, Placement } from '../writes/marker-evidence.js'
 import { Backlog } from './backlog.js'
 import { gather } from './batching.js'
 import { type Entry, GONE, isExec, isWrite, REJECTED } from './entry.js'
-import { fallenBehind, readUnconfirmed, replyGone, undecidedInTime } from './errors.js'
+import { fallenBehind, masterInDoubt, readUnconfirmed, replyGone, undecidedInTime } from './errors.js'
 import { Hazards } from './hazards.js'
 import type { Storage } from './lua.js'
 import { userAfter } from './names.js'
 import { Obstacles, RETRY_MS } from './obstacles.js'
 import type { ClientParts, ConnectionParts } from './parts.js'
+import { ReadCheck, showsMastersData } from './read-check.js'
 import { Recorder } from './recorder.js'
 import { Rounds } from './rounds.js'
 import { membersFrom, Sender } from './sender.js'
@@ -54,6 +55,7 @@ export class Channel {
   readonly #parts: ConnectionParts
   readonly #sender: Sender
   readonly #transactions: Transactions
+  readonly #reads: ReadCheck
   /** `finishing` sends without waiting. From `ending` on, which follows QUIT and `disconnect()`, nothing more is written. */
   #phase: 'open' | 'finishing' | 'ending' | 'closed' = 'open'
   #stopPolling: (() => void) | undefined
@@ -75,7 +77,9 @@ export class Channel {
     const hazards = new Hazards(backlog, connector.watch.facts, clock, (command) => recorder.scriptOf(command))
     this.wire = wire
     this.hazards = hazards
-    this.#parts = { ...client, backlog, wire, recorder, rounds, hazards, obstacles: new Obstacles(clock, rounds) }
+    this.#reads = new ReadCheck(client)
+    const obstacles = new Obstacles(clock, rounds, this.#reads)
+    this.#parts = { ...client, backlog, wire, recorder, rounds, hazards, obstacles }
     this.#sender = new Sender(this.#parts, (transaction) => this.#transactions.rejected(transaction))
     this.#transactions = new Transactions(this.#parts, this.#sender)
     this.#awaitDirect(redis.queues.in('in-flight'))
@@ -101,6 +105,7 @@ export class Channel {
     const { obstacles, rounds, backlog, wire } = this.#parts
     if (obstacles.isFailingOver) return { hold: 'failover' }
     if (this.#isLeaving) return { hold: 'reconnect' }
+    if (this.#reads.failingSince !== undefined) return { hold: 'majority' }
     return {
       hold: obstacles.behindSince === undefined ? undefined : 'backlog',
       refusal: obstacles.refusal?.message,
@@ -203,6 +208,7 @@ export class Channel {
     } while (this.#deliver(releasable) && backlog.cursor)
     obstacles.measureLag(this.#sender.isBlocked ? undefined : backlog.cursor?.since)
     this.#overtake()
+    if (this.#isFree) this.#reads.maintain(wire)
     if (rounds.isDue(backlog.isHeldByWrite) && this.#isFree) rounds.send()
     wire.flush()
     if (wire.owed > 0 || this.#direct?.isRunning) redis.expectData()
@@ -211,6 +217,7 @@ export class Channel {
       // Nothing is being retried, so what the server has said last may be out of date by the next attempt.
       obstacles.setRefusal(undefined)
       rounds.forgetShortage()
+      this.#reads.failingSince = undefined
     }
   }
 
@@ -295,9 +302,10 @@ export class Channel {
     const isStalled = stalledSince !== undefined
     if (isStalled ? this.#isOccupied || redis.isResp2Subscriber : backlog.last.since < since) return
     const now = clock.now()
-    const terms = { since, hasLimits: !obstacles.isCatchingUp }
+    const terms = { since, hasLimits: !obstacles.isCatchingUp, holdsReads: this.#reads.failingSince !== undefined }
     const isValid = (): boolean => this.#stall?.isValid(terms, now) === true
-    const mayPass = ({ call, command }: Entry): boolean => !blocks(call) && !this.#sender.isDurableRead(command)
+    const mayPass = (read: Entry): boolean =>
+      !blocks(read.call) && !this.#sender.isDurableRead(read.command) && !(terms.holdsReads && showsMastersData(read))
     const sourceOf = (command: Sendable): string | undefined => recorder.scriptOf(command)?.source
     if (!isValid() && (this.#stall?.isReplaceable(now) ?? true))
       this.#stall = new Stall(backlog, terms, now, isStalled ? mayPass : undefined, sourceOf)
@@ -311,6 +319,7 @@ export class Channel {
     for (const entry of leaving) entry.setReply(REJECTED)
     for (let read = stall.nextUnsent(); read && this.#isFree && wire.owed < MAX_OWED; read = stall.nextUnsent()) {
       const entry = read
+      if (!this.#reads.allows(entry)) break
       entry.markSent('plain')
       if (entry.command.followUp) wire.followUps.push(entry.command.followUp)
       recorder.addUnscripted(entry)
@@ -355,6 +364,7 @@ export class Channel {
       return false
     }
     if (this.#rejectIfOverdue(entry)) return true
+    if (this.#phase !== 'finishing' && !this.#reads.allows(entry)) return false
     if (entry.kind === 'member') return this.#transactions.step(entry)
     if (entry.state === 'in-doubt') return this.#stepDoubt(entry)
     if (entry.kind === 'read') this.#stepRead(entry)
@@ -453,7 +463,7 @@ export class Channel {
       // The marker stores the replies of a batch under its last position.
       if (position !== (first.position && first.position + index)) return false
       if (recorder.accepts(entry) !== (route === 'script')) return false
-      if (kind === 'read') return this.#mayJoin(entry)
+      if (kind === 'read') return this.#mayJoin(entry) && this.#reads.allows(entry)
       return (kind === 'message' || (kind === 'write' && allowsWrites)) && !command.isSettled && !this.#isHeld(entry)
     }
     const entries = gather(first, joins, ({ command }) => (route === 'script' ? recorder.scriptOf(command) : undefined))
@@ -575,10 +585,14 @@ export class Channel {
     for (const entry of this.backlog) {
       const waited = this.waitedMs(entry, now)
       if (waited < Math.min(doubtMs, waitMs)) return
-      const isHeld = entry.hasReply ? entry.ticket > releasable : entry.isWaiting && isWrite(entry)
+      const isHeld = entry.hasReply ? entry.ticket > releasable : entry.isWaiting && (isWrite(entry) || this.#isHeldRead(entry))
       if (isHeld && waited >= (this.#sender.mayHaveBeenExecuted(entry) ? doubtMs : waitMs))
         this.#rejectExpired(entry, this.#expiryError(entry))
     }
+  }
+
+  #isHeldRead(entry: Entry): boolean {
+    return this.#reads.failingSince !== undefined && entry.isWaiting && showsMastersData(entry)
   }
 
   #rejectExpired(entry: Entry, error: Error): void {
@@ -589,6 +603,7 @@ export class Channel {
   #expiryError(entry: Entry): Error {
     const { doubtMs, waitMs, rounds, obstacles } = this.#parts
     const [{ shortage }, { refusal }] = [rounds, obstacles]
+    if (this.#isHeldRead(entry) && !this.#sender.mayHaveBeenExecuted(entry)) return masterInDoubt(entry.command.name, waitMs)
     if (entry.kind === 'read') return readUnconfirmed(entry.command.name, doubtMs, shortage)
     const isAborted = isExec(entry.command) && (entry.reply === null || entry.reply instanceof Error)
     if (entry.hasReply && shortage && !isAborted) {

@@ -29,6 +29,13 @@ export const readUnconfirmed = (name: string, ms: number, shortage: Count | unde
     { outcome: 'unknown' },
   )
 
+export const masterInDoubt = (name: string, ms: number): SwitchmasterError =>
+  new SwitchmasterError(
+    'QUORUM_LOST',
+    `for ${ms} ms, neither the sentinels nor the replicas have shown that this node is still the master, so ` +
+      `${name.toUpperCase()} was not sent: retry it, or set failover.isolation to 'serve' to accept stale data`,
+  )
+
 export const fallenBehind = (ms: number): SwitchmasterError =>
   new SwitchmasterError(
     'HELD_TOO_MUCH',

@@ -1,4 +1,5 @@
 import type { Clock } from '../base/clock.js'
+import type { ReadCheck } from './read-check.js'
 import type { Rounds } from './rounds.js'
 
 /** How long a refused write waits for its next attempt, and how often the limits are checked. */
@@ -7,7 +8,7 @@ export const RETRY_MS = 20
 /** A client is behind once a command has waited this long to be sent, although nothing is in its way. */
 const MAX_LAG_MS = 1000
 
-/** What keeps the writes of one connection from being sent or confirmed, and since when. */
+/** What keeps the commands of one connection from being sent or confirmed, and since when. */
 export class Obstacles {
   /** Whether the server has said that it is not the master. */
   hasMoved = false
@@ -15,15 +16,17 @@ export class Obstacles {
   behindSince: number | undefined
   readonly #clock: Clock
   readonly #rounds: Pick<Rounds, 'shortage'>
+  readonly #reads: Pick<ReadCheck, 'failingSince'>
   #refusal: { readonly error: Error; readonly since: number; readonly at: number } | undefined
   /** While the master is being replaced, a reply does not show that the next master has the write. */
   #failoverSince: number | undefined
   /** Since when commands have been waiting for no other reason than their number. */
   #queuingSince: number | undefined
 
-  constructor(clock: Clock, rounds: Pick<Rounds, 'shortage'>) {
+  constructor(clock: Clock, rounds: Pick<Rounds, 'shortage'>, reads: Pick<ReadCheck, 'failingSince'>) {
     this.#clock = clock
     this.#rounds = rounds
+    this.#reads = reads
   }
 
   /** When the first of the current obstacles appeared; `undefined` if there is none. */
@@ -31,6 +34,7 @@ export class Obstacles {
     const never = Number.POSITIVE_INFINITY
     const since = Math.min(
       this.#rounds.shortage?.since ?? never,
+      this.#reads.failingSince ?? never,
       this.#refusal?.since ?? never,
       this.#failoverSince ?? never,
     )

@@ -18,6 +18,8 @@ export interface Terms {
   /** When the obstacle was known. The limits apply to the commands that were issued after that. */
   readonly since: number
   readonly hasLimits: boolean
+  /** Whether the master may have been replaced, so that no read of its data passes. */
+  readonly holdsReads: boolean
 }
 
 /** A pipeline waits whole or not at all. */

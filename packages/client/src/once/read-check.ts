@@ -1,0 +1,71 @@
+import { specOf } from '../commands/spec.js'
+import { WAIT_SLICE_MS } from '../replication/wait-loop.js'
+import { parseInfo } from '../server/info.js'
+import { followingReplicas } from '../server/replication.js'
+import type { Entry } from './entry.js'
+import { encode, isError } from './marker.js'
+import type { ClientParts } from './parts.js'
+import type { Wire } from './wire.js'
+
+const REPLICAS = encode('info', 'replication')
+
+/** The evidence for one read also covers those that are issued within this time. */
+const FRESH_MS = 100
+
+/** A health check shows no data. The cache's own PING vouches for what it has stored. */
+export const showsMastersData = ({ kind, command }: Entry): boolean =>
+  kind === 'member' || (kind === 'read' && (command.isQuery || !(command.isOwn || specOf(command).isHarmless)))
+
+/**
+ * Keeps a durable client from reading a master that may have been replaced. The rule is that of its writes: either the sentinels
+ * rule out a failover, or every replica that they could promote still follows this master.
+ */
+export class ReadCheck {
+  /** Since when reads have waited although the master has been asked about its replicas. */
+  failingSince: number | undefined
+  readonly #parts: Pick<ClientParts, 'connector' | 'clock'>
+  /** The reads that were issued by this time may be sent. */
+  #clearedUntil: number
+  #isWanted = false
+  #nextQuestionAt = Number.NEGATIVE_INFINITY
+
+  constructor(parts: Pick<ClientParts, 'connector' | 'clock' | 'durable'>) {
+    this.#parts = parts
+    this.#clearedUntil = parts.durable ? Number.NEGATIVE_INFINITY : Number.POSITIVE_INFINITY
+  }
+
+  allows(entry: Entry): boolean {
+    const { since } = entry
+    if (since <= this.#clearedUntil || !showsMastersData(entry)) return true
+    const { watch, permissions } = this.#parts.connector
+    watch.renewContact()
+    const isInDoubt = watch.mayHaveFailedOver(Math.max(since, watch.switchedAt)) && watch.replication.hasSuccessor
+    // The write lease is off for a user without INFO too.
+    this.#isWanted = isInDoubt && permissions.allows('info')
+    if (!this.#isWanted) this.#clear(since)
+    return !this.#isWanted
+  }
+
+  /** Asks the master about its replicas if a read waits for that. The connection must be free. */
+  maintain(wire: Wire): void {
+    if (!this.#isWanted) return
+    const { connector, clock } = this.#parts
+    const askedAt = clock.now()
+    if (askedAt < this.#nextQuestionAt) return
+    this.#isWanted = false
+    this.#nextQuestionAt = Number.POSITIVE_INFINITY
+    wire.request(REPLICAS, 1, ([reply]) => {
+      connector.permissions.note('info', reply)
+      const following = isError(reply) ? [] : followingReplicas(parseInfo(String(reply)))
+      const isFollowed = connector.watch.replication.confirmedOffset(following) >= 0
+      this.#nextQuestionAt = isFollowed ? askedAt : askedAt + WAIT_SLICE_MS
+      if (isFollowed) this.#clear(askedAt)
+      else this.failingSince ??= askedAt
+    })
+  }
+
+  #clear(at: number): void {
+    this.#clearedUntil = Math.max(this.#clearedUntil, at + FRESH_MS)
+    this.failingSince = undefined
+  }
+}
