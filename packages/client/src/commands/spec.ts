@@ -13,6 +13,7 @@ const SERVER_CONTROL = 'client failover replicaof slaveof shutdown wait waitaof'
 const SCRIPTS = 'eval evalsha fcall'
 const READ_ONLY_SCRIPTS = 'eval_ro evalsha_ro fcall_ro'
 const MESSAGES = 'publish spublish'
+const HARMLESS = 'auth client command echo hello info ping pubsub quit role subscribe time'
 const SCANS = 'scan hscan sscan zscan'
 
 type Words<Text> = Text extends `${infer First} ${infer Rest}` ? First | Words<Rest> : Text
@@ -64,6 +65,8 @@ export interface Spec {
   readonly isServerLocal: boolean
   /** It computes much more than it returns. */
   readonly isExpensive: boolean
+  /** Its time hardly depends on the data that the server holds. */
+  readonly isQuick: boolean
   /** It belongs to a module. */
   readonly isModule: boolean
   /** `undefined` if that depends on the arguments. */
@@ -295,9 +298,10 @@ const describe = (givenName: string): Spec => {
     setsExpiry: isIn('expire pexpire expireat pexpireat'),
     replacesDatabase: isIn('flushall flushdb swapdb'),
     isKeyless: isIn(MESSAGES, 'script function'),
-    isHarmless: isIn('auth client command echo hello info ping pubsub quit role subscribe time'),
+    isHarmless: isIn(HARMLESS),
     isServerLocal: isIn(SERVER_LOCAL),
     isExpensive: isModule || name.startsWith('georadius') || isIn(EXPENSIVE),
+    isQuick: isIn(BATCHING.fast ?? '', BATCHING.timed ?? '', HARMLESS, 'lpush rpush zadd zincrby select watch'),
     isModule,
     cache,
     changedKeys: cache === 'none' || cache?.startsWith('reads') ? 0 : changedKeys,

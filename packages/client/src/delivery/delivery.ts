@@ -11,7 +11,8 @@ import { onSettled } from '../ioredis/results.js'
 import type { Deliver, Input, Send, Stage, Status, TimeoutReport } from '../ioredis/stage.js'
 import { type Transaction, transactionOf, watchOf } from '../session/transactions.js'
 import { Changeover, type Departure, MOST_PROMPT_COMMANDS } from './changeover.js'
-import { endsConnections, expiryUncertain, lostError, notSentAgain, ranWhileRefusing, withOutcome } from './errors.js'
+import { endsConnections, expiryUncertain, lostError, notSentAgain, ranWhileRefusing, stallsMasters, withOutcome } from './errors.js'
+import type { GateInput } from './failover.js'
 import { decideResends, describe } from './fate.js'
 import { Gate } from './gate.js'
 import {
@@ -31,6 +32,7 @@ import { Outage } from './outage.js'
 import { describeRefusal } from './retry/refusal.js'
 import { Retries } from './retry/retries.js'
 import { isBlockingRead, type Refused } from './retry/tail.js'
+import { recordStall, runnerOf, STALL_MS } from './suspects.js'
 import { Tally } from './tally.js'
 import { UnsentCommands } from './unsent.js'
 import { WaitMonitor } from './wait-monitor.js'
@@ -66,9 +68,11 @@ export class Delivery implements Stage {
   readonly #retries: Retries
   readonly #outage: Outage
   readonly #unsent: UnsentCommands
+  /** The commands that may have stalled a master, until they are settled. */
+  readonly #suspects = new Set<Sendable>()
 
   constructor(options: DeliveryOptions) {
-    const { connector, session } = options
+    const { connector } = options
     const changed = () => this.changeover.reconsider()
     const tally = new Tally(connector.watch)
     const isCollecting = () => retries.isCollecting
@@ -98,8 +102,7 @@ export class Delivery implements Stage {
     this.changeover = new Changeover({
       ...options,
       gate,
-      unfinished: () =>
-        retries.isUnfinished ? 'refused' : session.transactions.isUndecided ? 'transaction' : 'nothing',
+      unfinished: () => this.#unfinished,
       takenBack: (items) => this.#takenBack(items),
       failingOver: () => this.#examineReplies(),
     })
@@ -220,6 +223,15 @@ export class Delivery implements Stage {
 
   get #table(): CommandTable {
     return this.#options.connector.watch.facts.commands
+  }
+
+  get #unfinished(): GateInput['unfinished'] {
+    const { session, connector, policy } = this.#options
+    if (this.#retries.isUnfinished) return 'refused'
+    if (session.transactions.isUndecided) return 'transaction'
+    // A sentinel cannot see the promotion of a node that stalls, and its failover would time out.
+    const holdsSuspects = connector.watch.facts.isProvisional || !policy.isolatesSuspects
+    return this.#suspects.size > 0 && holdsSuspects ? 'suspects' : 'nothing'
   }
 
   #write(command: Sendable, stream: unknown, send: Send): unknown {
@@ -451,6 +463,7 @@ export class Delivery implements Stage {
     for (const { command } of items) if (isDisposable(command)) command.reject(new Error('Connection lost'))
     const undecided = doubtful.filter(({ command }) => !isDisposable(command))
     this.#rejectUnrepeatable(undecided, departure, trackingOf)
+    if (this.#hasStalled(departure)) this.#rejectStalling(undecided)
 
     const again = items.filter(({ command }) => !command.isSettled).map(detach)
     if (isQuitting && !retries.tail && again[0] && isQuit(again[0])) {
@@ -483,6 +496,27 @@ export class Delivery implements Stage {
       else if (i === 0 && losses > mostLosses)
         this.reject(command, endsConnections(command.name, losses, mayHaveRun(command)))
       else if (!isTracked) this.tally.count('resent', command)
+    }
+  }
+
+  /** A master that is replaced on request is silent because it is paused. */
+  #hasStalled({ isPlanned }: Departure): boolean {
+    const { watch, isForMaster } = this.#options.connector
+    if (!isForMaster || (isPlanned && watch.oldMasterAnswers)) return false
+    return this.#outage.silentMs >= Math.min(STALL_MS, watch.facts.downAfterMs)
+  }
+
+  #rejectStalling(items: readonly Item[]): void {
+    const sent = items.map(({ command }) => command).filter(({ isSettled }) => !isSettled)
+    const { culprit, suspects } = recordStall(sent.filter((command) => !this.#options.policy.wasAnswered?.(command)))
+    const error = culprit && stallsMasters(culprit.name, mayHaveRun(culprit))
+    for (const command of sent) if (error && runnerOf(command) === culprit) this.reject(command, error)
+    for (const suspect of suspects) {
+      this.#suspects.add(suspect)
+      onSettled(suspect, () => {
+        this.#suspects.delete(suspect)
+        nextTick(() => this.changeover.reconsider())
+      })
     }
   }
 

@@ -93,6 +93,13 @@ export const endsConnections = (name: string, times: number, mayHaveRun: boolean
   return mayHaveRun ? new UncertainWriteError(message) : new SwitchmasterError('REPLY_LOST', message)
 }
 
+/** For a command that was unanswered each time that a master fell silent. */
+export const stallsMasters = (name: string, mayHaveRun: boolean): SwitchmasterError => {
+  const outcome = mayHaveRun ? 'It may have been executed' : 'It has changed nothing'
+  const message = `the master stopped replying during ${name.toUpperCase()}, and again during its retry, so the command is not retried again. ${outcome}. If it can take longer than down-after-milliseconds, split it into shorter calls`
+  return mayHaveRun ? new UncertainWriteError(message) : new SwitchmasterError('REPLY_LOST', message)
+}
+
 export const expiryUncertain = (name: string): SwitchmasterError =>
   new UncertainWriteError(
     `the connection was lost before the reply to ${name.toUpperCase()}, and the retry found no key: the first ` +

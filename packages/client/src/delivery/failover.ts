@@ -10,8 +10,8 @@ export interface GateInput {
   readonly lease: 'valid' | 'expired'
   /** Where the connection leads. One that the program wants replaced is `unwanted`, and merely answers what it was sent. */
   readonly connection: 'none' | 'right' | 'wrong' | 'unwanted'
-  /** What writes wait for besides: the end of a lost transaction, refused writes, or the subscribers of this process. */
-  readonly unfinished: 'nothing' | 'transaction' | 'refused' | 'subscribers'
+  /** What writes wait for besides: a lost transaction, refused writes, this process's subscribers, or commands that may stall. */
+  readonly unfinished: 'nothing' | 'transaction' | 'refused' | 'subscribers' | 'suspects'
 }
 
 /** What becomes of the writes that are issued now. */
@@ -27,6 +27,8 @@ export type GateState =
   | { readonly type: 'refused'; readonly movingUntil?: number }
   /** The connection was lost in the middle of a transaction: what belongs to it must not be executed. */
   | { readonly type: 'broken' }
+  /** Commands that may have stalled the last master wait until this one is confirmed, and then leave one at a time. */
+  | { readonly type: 'quarantine' }
   /** Waiting for the write lease, which has its own limit. */
   | { readonly type: 'unleased' }
   /** Cut off from the majority. */
@@ -108,6 +110,7 @@ const reasonToWait = (input: GateInput, { fence, isolation }: Failover): Reason 
   if (input.unfinished === 'transaction') return 'broken'
   if (input.connection === 'wrong' || input.unfinished === 'subscribers') return 'moving'
   if (lease !== 'valid') return 'unleased'
+  if (input.unfinished === 'suspects' && input.connection === 'right') return 'quarantine'
   return input.unfinished === 'refused' ? 'refused' : undefined
 }
 

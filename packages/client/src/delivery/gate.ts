@@ -13,6 +13,7 @@ import { fenceTimeout, heldTooMuch, promotionPending, quorumLost } from './error
 import { decide, type Event, type GateInput, type GateState } from './failover.js'
 import { historyOf, markUnsent, record, stillNeeded, stillWaiting } from './history.js'
 import type { DeliveryOptions, RetryPolicy } from './options.js'
+import { isSuspect } from './suspects.js'
 import type { Tally } from './tally.js'
 
 export interface GateParts extends Pick<DeliveryOptions, 'redis' | 'connector' | 'policy' | 'failover' | 'clock'> {
@@ -93,6 +94,7 @@ export class Gate {
 
   update(input: GateInput): void {
     this.#decide({ type: 'changed', input })
+    if (!this.isReplaying) this.#releaseSuspect()
   }
 
   /** Sends a command, or holds it if the gate is closed. */
@@ -114,10 +116,22 @@ export class Gate {
 
   /** Sends the first held write or transaction, if nothing but a refusal keeps the gate closed. Returns whether so. */
   releaseFirst(): boolean {
-    const { send } = this.#parts
     if (this.#state.type !== 'refused') return false
+    this.#releaseThrough((command) => this.#kindOf(command) === 'write')
+    return true
+  }
+
+  #releaseSuspect(): void {
+    const { redis, connector, isCollecting } = this.#parts
+    if (this.#state.type !== 'quarantine' || connector.watch.facts.isProvisional || isCollecting()) return
+    if (!redis.queues.in('in-flight').some(({ command }) => isSuspect(command))) this.#releaseThrough(isSuspect)
+  }
+
+  /** Sends the held commands up to the first one that matches, with the rest of its pipeline or transaction. */
+  #releaseThrough(matches: (command: Sendable) => boolean): void {
+    const { send } = this.#parts
     const items = this.#held.take()
-    const first = items.find(({ command }) => this.#kindOf(command) === 'write')
+    const first = items.find(({ command }) => matches(command))
     const transaction = first && transactionOf(first.command)
     const belongs = (item: HeldItem): boolean =>
       item === first ||
@@ -126,7 +140,6 @@ export class Gate {
     const count = withWholePipeline(items, items.findLastIndex(belongs) + 1)
     for (const { command, stream, context } of items.slice(0, count)) context(() => send(command, stream))
     this.#readmit(items.slice(count))
-    return true
   }
 
   /**
@@ -154,6 +167,7 @@ export class Gate {
     if (this.#parts.redis.database !== select) this.pass(ownCommand('select', [select]), undefined)
     this.#readmit(items)
     this.#next = undefined
+    this.#releaseSuspect()
   }
 
   /** The client has ended. Returns the commands that were held. */
@@ -258,6 +272,7 @@ export class Gate {
     if (subscribes && this.isReplaying) return true
     // The connection is about to be closed, and would lose the reply.
     if (type === 'leaving' || type === 'moving' || isCollecting()) return false
+    if (type === 'quarantine' || isSuspect(command)) return false
     if (type === 'refused' && redis.status !== 'ready') return false
     // The old connection can end before the promotion is known, and ioredis would then reject the command.
     if (type === 'fenced' && !redis.isWritable && redis.options.enableOfflineQueue === false) return false

@@ -30,6 +30,8 @@ interface History {
   refusals?: { readonly times: number; readonly since: number }
   /** How many connections were lost while it was in flight. */
   losses?: number
+  /** How many masters have fallen silent before they replied to it. */
+  stalls?: number
   /** What it was waiting for when it timed out. The rest of its pipeline or transaction reports the same. */
   timedOut?: Wait
 }

@@ -22,12 +22,16 @@ export interface RetryPolicy {
   readonly hasDoubtfulReplies: boolean
   /** Whether a transaction without its EXEC starts over after every lost connection, and not only in a planned failover. */
   readonly resumesTransactions: boolean
+  /** Whether the policy sends the suspects of `suspects.ts` one at a time by itself. */
+  readonly isolatesSuspects?: boolean
   /** Defined if writes are never sent without a lease. Each waits for it for this long, and then rejects with the error. */
   readonly leaseLimit?: { readonly ms: number; error(): SwitchmasterError } | undefined
   /** A connection is ready, and nothing has been sent on it since the handshake. */
   connected(): void
   /** `isRestUnexecuted` means that the server has executed no command to which it has not replied. */
   lost(isRestUnexecuted: boolean): (command: Sendable) => Tracking
+  /** Whether the connection that was just lost has replied to a command whose reply was withheld. */
+  wasAnswered?(command: Sendable): boolean
   /** Prepares a queued command to follow those that a lost connection has left behind. */
   requeue(item: Item): Item
   /** Whether the gate must go on holding a command that may have run. The policy then rejects it at its own limit. */

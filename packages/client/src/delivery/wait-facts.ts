@@ -23,6 +23,7 @@ const HOLDS: Readonly<Record<GateState['type'], Hold | undefined>> = {
   refused: undefined,
   fenced: 'failover',
   overdue: 'failover',
+  quarantine: 'failover',
   moving: 'reconnect',
   leaving: 'reconnect',
   broken: 'transaction',

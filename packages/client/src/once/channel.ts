@@ -7,6 +7,7 @@ import { specOf } from '../commands/spec.js'
 import { heldTooMuch, promotionPending, withOutcome } from '../delivery/errors.js'
 import type { PolicyWaitFacts } from '../delivery/options.js'
 import { endsConnection } from '../delivery/retry/refusal.js'
+import { isSuspect } from '../delivery/suspects.js'
 import { notAcknowledging, notReached } from '../durable/errors.js'
 import type { Item, Sendable } from '../ioredis/command.js'
 import { transformed } from '../ioredis/results.js'
@@ -305,7 +306,7 @@ export class Channel {
     const terms = { since, hasLimits: !obstacles.isCatchingUp, holdsReads: this.#reads.failingSince !== undefined }
     const isValid = (): boolean => this.#stall?.isValid(terms, now) === true
     const mayPass = (read: Entry): boolean =>
-      !blocks(read.call) && !this.#sender.isDurableRead(read.command) && !(terms.holdsReads && showsMastersData(read))
+      !blocks(read.call) && !isSuspect(read.command) && !this.#sender.isDurableRead(read.command) && !(terms.holdsReads && showsMastersData(read))
     const sourceOf = (command: Sendable): string | undefined => recorder.scriptOf(command)?.source
     if (!isValid() && (this.#stall?.isReplaceable(now) ?? true))
       this.#stall = new Stall(backlog, terms, now, isStalled ? mayPass : undefined, sourceOf)
@@ -454,12 +455,12 @@ export class Channel {
 
   #gather(first: Entry, route: 'script' | 'multi'): Entry[] {
     const { rounds, recorder } = this.#parts
-    if (first.next === undefined) return [first]
+    if (first.next === undefined || isSuspect(first.command)) return [first]
     const { allowsWrites } = rounds
     const joins = (entry: Entry, index: number): boolean => {
       if (entry.state === 'in-doubt') this.#sender.resolve(entry)
       const { kind, command, position } = entry
-      if (entry.state !== 'queued' || entry.restriction === 'no-marker') return false
+      if (entry.state !== 'queued' || entry.restriction === 'no-marker' || isSuspect(command)) return false
       // The marker stores the replies of a batch under its last position.
       if (position !== (first.position && first.position + index)) return false
       if (recorder.accepts(entry) !== (route === 'script')) return false

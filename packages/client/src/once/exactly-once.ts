@@ -59,6 +59,7 @@ export interface ExactlyOnceParts extends Pick<ClientParts, 'redis' | 'session' 
 export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
   readonly hasDoubtfulReplies = false
   readonly resumesTransactions = true
+  readonly isolatesSuspects = true
   readonly leaseLimit: RetryPolicy['leaseLimit']
   onSample: MarkerEvidence['onSample']
   readonly #parts: ExactlyOnceParts
@@ -251,6 +252,10 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
       const end = transactionOf(command)?.end
       return (end && states.get(end)) ?? states.get(command) ?? 'untracked'
     }
+  }
+
+  wasAnswered(command: Doubted): boolean {
+    return command.doubt?.reply !== undefined
   }
 
   keepsWaiting(command: Doubted): boolean {

@@ -6,6 +6,7 @@ import { specOf } from '../commands/spec.js'
 import { withOutcome } from '../delivery/errors.js'
 import { mayHaveTakenEffect, record } from '../delivery/history.js'
 import { scriptMayHavePublished } from '../delivery/retry/published.js'
+import { isSuspect } from '../delivery/suspects.js'
 import { ownCommand, type Sendable, stopBlockingTimeout } from '../ioredis/command.js'
 import { serverOf } from '../server/description.js'
 import { isDenied } from '../server/exchange.js'
@@ -370,10 +371,9 @@ export class Sender {
       if (entry.command.followUp) this.#parts.wire.followUps.push(entry.command.followUp)
       backlog.cursor = entry.next
     }
-    if (route === 'alone') {
-      this.#exclusive = entries.at(-1) as Entry
-      this.#exclusive.unbatched = { markedBefore: this.chain.marked, offset: undefined, isMarked: false }
-    }
+    const last = entries.at(-1) as Entry
+    if (route === 'alone' || isSuspect(last.command)) this.#exclusive = last
+    if (route === 'alone') last.unbatched = { markedBefore: this.chain.marked, offset: undefined, isMarked: false }
     recorder.evaluating((entries[0] as Entry).command)
   }
 

@@ -13,6 +13,7 @@ interface MasterStatus {
   readonly isIsolated: boolean
   readonly oldMasterAnswers: boolean
   readonly lease: Pick<WriteLease, 'status'>
+  readonly facts: { readonly isProvisional: boolean }
 }
 
 /** A client of this process, as its master's watch knows it. */
@@ -36,9 +37,9 @@ export class Followers {
   }
 
   /** Tells them if anything has changed since they were told last. */
-  tell({ master, replicas, isFenced, isOverdue, isIsolated, oldMasterAnswers, lease }: MasterStatus): void {
+  tell({ master, replicas, isFenced, isOverdue, isIsolated, oldMasterAnswers, lease, facts }: MasterStatus): void {
     const health = replicas.map((replica) => `${formatAddress(replica)} ${replica.status} ${healthOf(replica)}`)
-    const flags = [isFenced, isOverdue, isIsolated, oldMasterAnswers, lease.status]
+    const flags = [isFenced, isOverdue, isIsolated, oldMasterAnswers, lease.status, facts.isProvisional]
     const summary = [master && formatAddress(master), flags, health].join()
     if (summary === this.#told) return
     this.#told = summary
