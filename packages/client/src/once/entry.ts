@@ -131,6 +131,8 @@ export class Entry {
   /** Defined on the route `alone`. */
   unbatched: Unbatched | undefined
   reply: unknown
+  /** The reply of a pop whose element has reached its holding list, which a pause can keep the batch from taking out. */
+  served: unknown
   /** Whether a receipt was issued for it. That keeps its name until the delivery, even if the transaction has failed. */
   hasReceipt = false
   /** The write that the replicas must acknowledge before the reply is delivered; 0 if the reply depends on none. */
@@ -223,6 +225,12 @@ export class Entry {
     this.state = 'delivered'
     this.previous = this.next = this.reply = undefined
   }
+}
+
+/** What a pop has taken, although its reply has not been confirmed; `undefined` if nothing is known. */
+export const takenBy = ({ command, kind, state, reply, served }: Entry): unknown => {
+  if (kind === 'member' || kind === 'read' || !specOf(command).receives) return undefined
+  return state === 'replied' && reply !== GONE && !(reply instanceof Error) ? reply : served
 }
 
 export const isWrite = ({ kind }: Entry): boolean => kind !== 'read' && kind !== 'direct'

@@ -21,7 +21,7 @@ import type { MarkerEvidence, MarkerProgress, Placement } from '../writes/marker
 import { MAX_COMMANDS } from './batching.js'
 import { Channel } from './channel.js'
 import { doubtOf, scriptLoadersOf } from './doubt.js'
-import { type Doubt, Entry, isExec, isUnansweredMessage, kindOf, sendsMessage } from './entry.js'
+import { type Doubt, Entry, isExec, isUnansweredMessage, kindOf, sendsMessage, takenBy } from './entry.js'
 import { markerForbidden, undecidedInTime } from './errors.js'
 import { Marker, obstacleOf } from './marker.js'
 import { patternFor } from './names.js'
@@ -207,6 +207,7 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
     const overwritten = channel?.hazards.overwrittenAt()
     const history = channel?.server?.history
     const entries = [...(channel?.backlog ?? [])]
+    if (redis.isEnding && connector.isDisconnecting) this.#handOverTaken(entries)
     // A transaction can run behind a failed batch: see `Marker.opening()`.
     const lastMulti = entries.findLastIndex(({ route }) => route === 'multi')
     this.#marker.receipts.connectionLost()
@@ -288,6 +289,14 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
 
   sweep(): void {
     this.#channel?.sweep()
+  }
+
+  /** No later connection will confirm these pops. A failover can then repeat a job, but a rejection would lose it. */
+  #handOverTaken(entries: readonly Entry[]): void {
+    for (const entry of entries) {
+      const taken = takenBy(entry)
+      if (taken !== undefined && !entry.command.isSettled) this.#parts.redis.answer(entry.command, taken)
+    }
   }
 
   /** Delivery repeats a write that looks harmless, such as SET. Here only a rule of the application may allow that. */

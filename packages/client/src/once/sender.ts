@@ -263,9 +263,12 @@ export class Sender {
     wire.addCommand(list.move)
     wire.request('', 1, ([reply]) => {
       moved = reply
-      if (hasData(moved)) stopBlockingTimeout(command)
+      if (!hasData(moved)) return
+      stopBlockingTimeout(command)
+      entry.served = recorder.decode(call, moved)
     })
     this.sendMarked([entry], { entries: [pop], position: entry.position }, 'script', (outcome) => {
+      entry.served = undefined
       if (outcome.type === 'executed') this.#setResult(entry, recorder.decode(call, outcome.results[0]), 0)
       else if (hasData(moved)) {
         // The pop is sent again, but the element may stay in the holding list for as long as the master refuses writes.

@@ -209,3 +209,25 @@ it('reaches its time limit although its connection is cut more often than that',
   using _cuts = setInterval(() => stage.relay.cut(), 500)
   expect(await result(redis.incr('n'))).toMatch(/ unknown$/)
 })
+
+it.each([['blpop', 'jobs', 0], ['blpop', 'other', 'jobs', 0], ['lpop', 'jobs'], ['blmove', 'jobs', 'to', 'left', 'left', 0]])(
+  'gives a worker that disconnects the job that its %s has taken',
+  async (name, ...args) => {
+    await stage.ask('RPUSH', 'jobs', 'first', 'second')
+    const redis = await stage.client({ durable: true })
+    await redis.call(name, ...args)
+    const last = result(redis.call(name, ...args))
+    redis.disconnect()
+    expect([await last].flat().at(-1)).toBe('second')
+  },
+)
+
+it('gives a worker that closes during a pause the job that has just arrived', async () => {
+  const [worker, admin] = [await stage.client({ durable: true }), await stage.client({ resend: 'none' })]
+  const pop = result(worker.blpop('jobs', 0))
+  await stage.blocked()
+  await admin.pipeline().rpush('jobs', 'job').call('client', 'pause', 5000, 'write').exec()
+  await worker.close({ drainMs: 300 })
+  await stage.ask('CLIENT', 'UNPAUSE')
+  expect(await pop).toEqual(['jobs', 'job'])
+})
