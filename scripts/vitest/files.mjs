@@ -64,6 +64,7 @@ export const paired = [
   `${CLIENT}/credentials/sentinel-{auth,credentials}.test.ts`,
   `${CLIENT}/delivery/{corners,ordered-retry,readonly,refusals,refused-transactions,resend}.test.ts`,
   `${CLIENT}/delivery/{fence-bounds,held-commands,outcomes}.test.ts`,
+  `${CLIENT}/durable/durable-isolation.test.ts`,
   `${CLIENT}/ioredis/arguments.test.ts`,
   `${CLIENT}/messages/{commands,faults}.test.ts`,
   `${CLIENT}/once/{durable-returning-master,undone-promotion}.test.ts`,

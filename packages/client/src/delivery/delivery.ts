@@ -11,7 +11,15 @@ import { onSettled } from '../ioredis/results.js'
 import type { Deliver, Input, Send, Stage, Status, TimeoutReport } from '../ioredis/stage.js'
 import { type Transaction, transactionOf, watchOf } from '../session/transactions.js'
 import { Changeover, type Departure, MOST_PROMPT_COMMANDS } from './changeover.js'
-import { endsConnections, expiryUncertain, lostError, notSentAgain, ranWhileRefusing, stallsMasters, withOutcome } from './errors.js'
+import {
+  endsConnections,
+  expiryUncertain,
+  lostError,
+  notSentAgain,
+  ranWhileRefusing,
+  stallsMasters,
+  withOutcome,
+} from './errors.js'
 import type { GateInput } from './failover.js'
 import { decideResends, describe } from './fate.js'
 import { Gate } from './gate.js'

@@ -1,6 +1,13 @@
 import { type Address, sameAddress } from '../base/address.js'
 import type { Clock } from '../base/clock.js'
-import { type MasterAnswer, masterQuestion, neededToLead, type Reply, readMaster, type Translate } from '../sentinels/answer.js'
+import {
+  type MasterAnswer,
+  masterQuestion,
+  neededToLead,
+  type Reply,
+  readMaster,
+  type Translate,
+} from '../sentinels/answer.js'
 import type { Commands } from '../server/exchange.js'
 import type { SentinelCounts } from './warnings.js'
 import type { SentinelWitness } from './write-lease.js'

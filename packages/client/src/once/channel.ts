@@ -306,7 +306,10 @@ export class Channel {
     const terms = { since, hasLimits: !obstacles.isCatchingUp, holdsReads: this.#reads.failingSince !== undefined }
     const isValid = (): boolean => this.#stall?.isValid(terms, now) === true
     const mayPass = (read: Entry): boolean =>
-      !blocks(read.call) && !isSuspect(read.command) && !this.#sender.isDurableRead(read.command) && !(terms.holdsReads && showsMastersData(read))
+      !blocks(read.call) &&
+      !isSuspect(read.command) &&
+      !this.#sender.isDurableRead(read.command) &&
+      !(terms.holdsReads && showsMastersData(read))
     const sourceOf = (command: Sendable): string | undefined => recorder.scriptOf(command)?.source
     if (!isValid() && (this.#stall?.isReplaceable(now) ?? true))
       this.#stall = new Stall(backlog, terms, now, isStalled ? mayPass : undefined, sourceOf)
@@ -586,7 +589,9 @@ export class Channel {
     for (const entry of this.backlog) {
       const waited = this.waitedMs(entry, now)
       if (waited < Math.min(doubtMs, waitMs)) return
-      const isHeld = entry.hasReply ? entry.ticket > releasable : entry.isWaiting && (isWrite(entry) || this.#isHeldRead(entry))
+      const isHeld = entry.hasReply
+        ? entry.ticket > releasable
+        : entry.isWaiting && (isWrite(entry) || this.#isHeldRead(entry))
       if (isHeld && waited >= (this.#sender.mayHaveBeenExecuted(entry) ? doubtMs : waitMs))
         this.#rejectExpired(entry, this.#expiryError(entry))
     }
@@ -604,7 +609,8 @@ export class Channel {
   #expiryError(entry: Entry): Error {
     const { doubtMs, waitMs, rounds, obstacles } = this.#parts
     const [{ shortage }, { refusal }] = [rounds, obstacles]
-    if (this.#isHeldRead(entry) && !this.#sender.mayHaveBeenExecuted(entry)) return masterInDoubt(entry.command.name, waitMs)
+    if (this.#isHeldRead(entry) && !this.#sender.mayHaveBeenExecuted(entry))
+      return masterInDoubt(entry.command.name, waitMs)
     if (entry.kind === 'read') return readUnconfirmed(entry.command.name, doubtMs, shortage)
     const isAborted = isExec(entry.command) && (entry.reply === null || entry.reply instanceof Error)
     if (entry.hasReply && shortage && !isAborted) {

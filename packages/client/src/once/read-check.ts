@@ -1,16 +1,25 @@
+import type { Clock } from '../base/clock.js'
 import { specOf } from '../commands/spec.js'
+import type { TopologyConnector } from '../connection/connector.js'
 import { WAIT_SLICE_MS } from '../replication/wait-loop.js'
 import { parseInfo } from '../server/info.js'
 import { followingReplicas } from '../server/replication.js'
 import type { Entry } from './entry.js'
 import { encode, isError } from './marker.js'
-import type { ClientParts } from './parts.js'
+import type { Durability } from './rounds.js'
 import type { Wire } from './wire.js'
 
 const REPLICAS = encode('info', 'replication')
 
 /** The evidence for one read also covers those that are issued within this time. */
 const FRESH_MS = 100
+
+interface ReadCheckParts {
+  readonly connector: TopologyConnector
+  readonly clock: Clock
+  /** Without it, every read is sent. */
+  readonly durable: Durability | undefined
+}
 
 /** A health check shows no data. The cache's own PING vouches for what it has stored. */
 export const showsMastersData = ({ kind, command }: Entry): boolean =>
@@ -23,13 +32,13 @@ export const showsMastersData = ({ kind, command }: Entry): boolean =>
 export class ReadCheck {
   /** Since when reads have waited although the master has been asked about its replicas. */
   failingSince: number | undefined
-  readonly #parts: Pick<ClientParts, 'connector' | 'clock'>
+  readonly #parts: ReadCheckParts
   /** The reads that were issued by this time may be sent. */
   #clearedUntil: number
   #isWanted = false
   #nextQuestionAt = Number.NEGATIVE_INFINITY
 
-  constructor(parts: Pick<ClientParts, 'connector' | 'clock' | 'durable'>) {
+  constructor(parts: ReadCheckParts) {
     this.#parts = parts
     this.#clearedUntil = parts.durable ? Number.NEGATIVE_INFINITY : Number.POSITIVE_INFINITY
   }

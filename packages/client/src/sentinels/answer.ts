@@ -137,7 +137,10 @@ export const readAnswer = (replies: readonly Reply[], translate: Translate): Ans
     type: 'master',
     claim,
     candidate: candidateOf(record, listed, claim.address),
-    sentinels: peers.map(({ ip, port, runid }) => ({ address: translate(toAddress(ip, port)), runId: runid || undefined })),
+    sentinels: peers.map(({ ip, port, runid }) => ({
+      address: translate(toAddress(ip, port)),
+      runId: runid || undefined,
+    })),
     peerSilencesMs: peers.map((peer) => (isUnreachable(peer) ? Infinity : toNumber(peer['last-ping-sent']))),
     replicas: listed,
     masterForMs: isOfClaim && record['role-reported'] === 'master' ? toNumber(record['role-reported-time']) : undefined,

@@ -74,7 +74,9 @@ export const connectedReplicas = (info: Fields): ConnectedReplica[] =>
 
 /** The online replicas that have reported to their master within the last two seconds. */
 export const followingReplicas = (info: Fields): ConnectedReplica[] =>
-  connectedReplicas(Object.fromEntries(Object.entries(info).filter(([, value]) => /,state=online,.*,lag=[01]\b/.test(value))))
+  connectedReplicas(
+    Object.fromEntries(Object.entries(info).filter(([, value]) => /,state=online,.*,lag=[01]\b/.test(value))),
+  )
 
 /** A master's reply to ROLE. It lists only the replicas that are online. */
 export interface MasterRole {

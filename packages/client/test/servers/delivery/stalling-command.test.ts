@@ -27,6 +27,8 @@ it.each<[string, Options, string]>([
   expect(await slow).toMatchObject({ code, message: expect.stringContaining('stopped replying during EVAL') })
   const replies = await around
   if (mode === 'durable') expect(replies).toEqual([1, 2, '2'])
-  const switches = cluster.events.all.filter((event) => /\+switch-master.*sentinel-0|sentinel-0.*\+switch-master/.test(JSON.stringify(event)))
+  const switches = cluster.events.all.filter((event) =>
+    /\+switch-master.*sentinel-0|sentinel-0.*\+switch-master/.test(JSON.stringify(event)),
+  )
   expect(switches.length).toBeLessThanOrEqual(2)
 })

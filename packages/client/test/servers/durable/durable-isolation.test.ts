@@ -10,7 +10,9 @@ const start = () => startLocal({ downAfterMs: 1000, failoverTimeoutMs: 2000, net
 const open = async (cluster: LocalCluster, name: string, options: Options = {}) => {
   const place = await cluster.place(name)
   const connect = () => {
-    const redis = place.run(() => new (clientHere().Redis)(optionsFor(cluster, { durable: { timeoutMs: 500 }, ...options })))
+    const redis = place.run(
+      () => new (clientHere().Redis)(optionsFor(cluster, { durable: { timeoutMs: 500 }, ...options })),
+    )
     onTestFinished(() => redis.disconnect())
     errorsOf(redis)
     return redis
@@ -33,7 +35,10 @@ it('neither writes to a replaced master nor reads it, whenever the process has s
   const since = performance.now()
   const places = [early, late, cached, serving].map(({ place }) => place)
   await cluster.isolate([...places, master, ...replicas.slice(0, 1), ...sentinels.slice(0, 1)])
-  await cluster.events.waitFor((event) => JSON.stringify(event).includes('+switch-master'), { since, timeoutMs: 30_000 })
+  await cluster.events.waitFor((event) => JSON.stringify(event).includes('+switch-master'), {
+    since,
+    timeoutMs: 30_000,
+  })
 
   const starter = late.connect()
   expect(await starter.incr('n').catch(codeOf)).toMatch(/DURABILITY_NOT_REACHED|NOT_ENOUGH_REPLICAS/)
@@ -51,7 +56,7 @@ it.each([
 ])('reads and writes go on if %s', async (situation) => {
   await using cluster = await start()
   const { place, connect } = await open(cluster, 'app', { durable: { timeoutMs: 10_000 } })
-  const loseSentinels = () => Promise.all(cluster.sentinels.slice(1).map((sentinel) => cluster.cut(place, sentinel)))
+  const loseSentinels = () => cluster.isolate(place, { from: cluster.sentinels.slice(1) })
   if (situation.includes('reaches')) await loseSentinels()
   const redis = connect()
   await redis.set('n', 0)

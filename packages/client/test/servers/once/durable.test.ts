@@ -210,17 +210,20 @@ it('reaches its time limit although its connection is cut more often than that',
   expect(await result(redis.incr('n'))).toMatch(/ unknown$/)
 })
 
-it.each([['blpop', 'jobs', 0], ['blpop', 'other', 'jobs', 0], ['lpop', 'jobs'], ['blmove', 'jobs', 'to', 'left', 'left', 0]])(
-  'gives a worker that disconnects the job that its %s has taken',
-  async (name, ...args) => {
-    await stage.ask('RPUSH', 'jobs', 'first', 'second')
-    const redis = await stage.client({ durable: true })
-    await redis.call(name, ...args)
-    const last = result(redis.call(name, ...args))
-    redis.disconnect()
-    expect([await last].flat().at(-1)).toBe('second')
-  },
-)
+it.each([
+  ['blpop', 'jobs', 0],
+  ['blpop', 'other', 'jobs', 0],
+  ['lpop', 'jobs'],
+  ['blmove', 'jobs', 'to', 'left', 'left', 0],
+])('gives a worker that disconnects the job that its %s has taken', async (name, ...args) => {
+  await stage.ask('RPUSH', 'jobs', 'first', 'second')
+  // A relay would close both directions at once.
+  const redis = await stage.client({ durable: true, natMap: undefined })
+  await redis.call(name, ...args)
+  const last = result(redis.call(name, ...args))
+  redis.disconnect()
+  expect([await last].flat().at(-1)).toBe('second')
+})
 
 it('gives a worker that closes during a pause the job that has just arrived', async () => {
   const [worker, admin] = [await stage.client({ durable: true }), await stage.client({ resend: 'none' })]

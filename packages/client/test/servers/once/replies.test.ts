@@ -38,7 +38,8 @@ const COMMANDS = `set s abc|set s d NX|set s e GET|setnx s x|setex t 1000 v|pset
   substr s 0 1|georadius_ro g 15 37 500 km ASC WITHCOORD WITHHASH|georadiusbymember_ro g a 1 km WITHCOORD|restore-asking r 0 invalid`
 
 /** Newer commands, each of which is called on the servers that have it. */
-const NEWER = `expiretime a|lmpop 1 l2 LEFT|blmpop 1 1 l LEFT|zmpop 1 z3 MIN COUNT 2|bzmpop 1 1 z3 MAX|sintercard 1 set4
+const NEWER = `expiretime a|setex never 9 v|pexpireat never 9223372036854775807|pexpiretime never|expiretime never
+  lmpop 1 l2 LEFT|blmpop 1 1 l LEFT|zmpop 1 z3 MIN COUNT 2|bzmpop 1 1 z3 MAX|sintercard 1 set4
   msetex 2 k1 a k2 b EX 1000|digest k1|digest nothing|delex k1 IFEQ a|delifeq k2 b|hsetex he EX 1000 FIELDS 2 a 1 b 2
   hgetex he EX 1000 FIELDS 2 nothing a|hexpire he 1000 FIELDS 2 a nothing|hpexpire he 1000000 FIELDS 1 a|hpersist he FIELDS 1 a
   hexpireat he 4102444800 FIELDS 1 a|hpexpireat he 4102444800000 FIELDS 1 a|hgetdel he FIELDS 2 nothing a
@@ -118,8 +119,15 @@ describe.each<Options>([
       return Promise.all([...calls, ...invalid].map((words) => call(redis, words)))
     }))
 
+  /** With `stringNumbers`, a reply that a script could round is not stored. */
+  const stored = (calls: string[][]) =>
+    calls.filter(([name = '']) => !(options.stringNumbers && /^(p?expiretime|ar(insert|ring|count))$/.test(name)))
+
+  it('in a transaction', () => compare((redis, _, calls) => transaction(redis, calls)))
+
   it('after a lost connection', () =>
-    compare(async (redis, lose, calls) => {
+    compare(async (redis, lose, all) => {
+      const calls = stored(all)
       const replies = []
       for (let at = 0; at < calls.length; at += 8) {
         const group = [['incr', 'first'], ...calls.slice(at, at + 8)]
@@ -130,7 +138,7 @@ describe.each<Options>([
 
   it('in a transaction that loses its connection', () =>
     compare(async (redis, lose, calls) => [
-      await lose(() => transaction(redis, calls)),
+      await lose(() => transaction(redis, stored(calls))),
       await transaction(redis, [['incr', 'n'], ['incr']]),
       await transaction(redis, [
         ['incr', 'first'],

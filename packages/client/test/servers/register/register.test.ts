@@ -7,17 +7,20 @@ import { optionsFor, placeOf } from '../support.js'
 import { createProject, IMPORT, type Project, type Ran, REQUIRE, resultOf } from './project.js'
 
 let cluster: LocalCluster
+/** Its master has no replica, which a standalone client would refuse. */
+let single: LocalCluster
 let project: Project
 let OPTIONS: string
 
 beforeAll(async () => {
   project = await createProject()
   cluster = await startLocal({ replicas: 1, sentinels: 1 })
+  single = await startLocal({ replicas: 0, sentinels: 1 })
   OPTIONS = JSON.stringify(optionsFor(cluster))
 })
 
 afterAll(async () => {
-  await cluster.close()
+  await Promise.all([cluster.close(), single.close()])
   await project.remove()
 })
 
@@ -43,7 +46,7 @@ describe.each(['ioredis-5', 'ioredis'])('in standalone mode, a package that uses
   const env = { NODE_OPTIONS: REQUIRE, SWITCHMASTER_STANDALONE: 'true' }
 
   it('sees the same as without register', async () => {
-    const args = ['observe.cjs', name, JSON.stringify(placeOf(cluster.master))]
+    const args = ['observe.cjs', name, JSON.stringify(placeOf(single.master))]
     const [before, after] = await Promise.all([project.run(args), project.run(args, env)])
     const { seen, replaced } = resultOf(after)
     // The second value tells that a client without sentinels was left to ioredis.
@@ -54,7 +57,7 @@ describe.each(['ioredis-5', 'ioredis'])('in standalone mode, a package that uses
 
   it('gets the variables and durable(), and keeps its Cluster, its address and its sentinels', async () => {
     const code = `
-      const Redis = require('${name}'), address = ${JSON.stringify(placeOf(cluster.master))}
+      const Redis = require('${name}'), address = ${JSON.stringify(placeOf(single.master))}
       const write = (redis) => redis.durable({ replicas: 3, timeoutMs: 100 }).set('k', 1).catch(() => 'refused')
       const clients = [new Redis(address), new (require('@switchmaster/client'))(address), new Redis(options)]
       const node = new Redis.Cluster([address], { lazyConnect: true }).connectionPool.findOrCreate(address)

@@ -66,7 +66,8 @@ it('a failover is a suspicion unless it was seen to begin on request', () => {
 })
 
 it.each([
-  [['down'], true],
+  [['down'], false],
+  [['down for most'], true],
   [['up', 'down'], false],
   [['up', 'down for most'], true],
   [['up', 'down for most', 'down'], true],
