@@ -60,7 +60,7 @@ export class Chain {
   /** Sends what is due without a write. The connection must be free. */
   maintain(): void {
     if (!this.#hasLooked) this.#look()
-    if (!this.#parts.marker.isOwn && this.#isMarkerUnused) this.#renameMarker()
+    if (!this.#parts.marker.isOwn && this.#isMarkerUnused) this.#renameMarker(false)
     if (this.#state.type === 'broken' && this.#state.isDue) this.ensureLinked()
   }
 
@@ -101,11 +101,11 @@ export class Chain {
     return first?.kind !== 'member' || specOf(first.command).name === 'multi'
   }
 
-  /** The client has become another user, whose replies the previous one must not read. */
-  #renameMarker(): void {
+  /** The client has become another user, whose replies the previous one must not read. One that only reads needs no marker. */
+  #renameMarker(isDue: boolean): void {
     this.#parts.marker.rename()
     this.#isPermitted = false
-    this.markerReplaced(true)
+    this.markerReplaced(isDue)
   }
 
   /** This is a read, so that a master which refuses writes shows the marker too. */
@@ -154,7 +154,7 @@ export class Chain {
       this.#ticket = undefined
       if (this.#state !== resetting) return
       // The commands in doubt are then uncertain, as with any marker that is missing.
-      if (error && !marker.isOwn && obstacleOf(error) === 'forbidden') return this.#renameMarker()
+      if (error && !marker.isOwn && obstacleOf(error) === 'forbidden') return this.#renameMarker(true)
       if (error) this.break()
       else {
         if (wasMissing && !isFirst) ticket = rounds.issueBarrier()

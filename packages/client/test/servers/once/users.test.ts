@@ -83,7 +83,7 @@ it.each([
   const answer = stage.loseReplies(() => result(redis.incr('app:n')), { meanwhile })
   expect(await answer).toBe(expected)
   expect(await redis.incr('app:n')).toBe(3)
-  await stage.until('the new marker', async () => (await owners()).includes(next))
+  await stage.until('the new marker', async () => (await redis.incr('app:n')) && (await owners()).includes(next))
 })
 
 it('a pop that has waited for long is not retried if its marker belongs to the previous user', async (ctx) => {
