@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util'
 import type { Clock } from '../base/clock.js'
 import { type Context, currentContext } from '../base/context.js'
 import type { Adapter } from '../ioredis/adapter.js'
@@ -49,6 +50,13 @@ interface Lookup {
 
 /** What an entry is good for: an answer now, one after the barriers, one from the request in flight, or none. */
 type Use = 'hit' | 'wait' | 'follow' | 'none'
+
+/** The MGET of exactly these keys, if it is their latest request. An earlier one could precede a write of this client. */
+const sameRequest = (entries: ReadonlyArray<Entry<Fill> | undefined>, keys: readonly string[]): Fill | undefined => {
+  const sequenceOf = (fill: Fill | undefined): number => fill?.stamp?.sequence ?? -1
+  const latest = entries.map((entry) => entry?.request).reduce((a, b) => (sequenceOf(b) > sequenceOf(a) ? b : a))
+  return latest?.isByKey && isDeepStrictEqual(latest.command.args.map(nameOf), keys) ? latest : undefined
+}
 
 /** Answers cacheable reads: from the store, from a request in flight, or with a request that fills the store. */
 export class Reader {
@@ -162,6 +170,8 @@ export class Reader {
     }
     if (uses.every((use) => use === 'wait')) return this.#wait(lookup)
     counters.miss()
+    const leader = uses.every((use) => use === 'hit' || use === 'follow') ? sameRequest(entries, keys) : undefined
+    if (leader) return this.#follow(command, leader)
     for (const [position, key] of keys.entries()) {
       // A key that occurs twice has an entry by now.
       const known = store.get(key, signature, now)
