@@ -11,14 +11,20 @@ export interface Combination {
   readonly layout: Layout
   readonly grant: Grant
   readonly habit: Habit
+  readonly isDurable: boolean
 }
 
-/** The three lengths have no common divisor, so this many consecutive seeds contain every combination. */
-export const COMBINATIONS: number = LAYOUTS.length * GRANTS.length * HABITS.length
+/** The three lengths have no common divisor, so this many consecutive seeds contain every combination of them. */
+const CYCLE = LAYOUTS.length * GRANTS.length * HABITS.length
+
+/** Every other cycle has a durable client, where that can write. */
+export const COMBINATIONS: number = 2 * CYCLE
 
 export const combinationOf = (seed: number): Combination => {
   const pick = <T>(list: readonly T[]): T => list[seed % list.length] as T
-  return { layout: pick(LAYOUTS), grant: pick(GRANTS), habit: pick(HABITS) }
+  const [layout, grant, habit] = [pick(LAYOUTS), pick(GRANTS), pick(HABITS)]
+  const mayBeDurable = !layout.lacksReplicas && grant !== 'no-wait' && habit.end === undefined
+  return { layout, grant, habit, isDurable: mayBeDurable && Math.floor(seed / CYCLE) % 2 === 1 }
 }
 
 const someActions = fc.array(fc.oneof(...CLIENT_ACTIONS, ...MASTER_ACTIONS), { maxLength: 15, size: 'max' })
@@ -31,7 +37,7 @@ const sample = <T>(arbitrary: fc.Arbitrary<T>, seed: number): T =>
 
 /** The program of a seed. It depends on nothing else but the server's version, so a child process can draw it again. */
 export const programOf = (seed: number, version: number): Program => {
-  const { layout, grant, habit } = combinationOf(seed)
+  const { layout, grant, habit, isDurable } = combinationOf(seed)
   const [options, first, middle, last, end] = sample(
     fc.tuple(
       anyOptions('default'),
@@ -43,7 +49,15 @@ export const programOf = (seed: number, version: number): Program => {
     seed,
   )
   const program = new Program(
-    { ...options, readFrom: 'master', resend: 'safe', unaware: false, username: grant, password: PASSWORD },
+    {
+      ...options,
+      readFrom: 'master',
+      resend: 'safe',
+      unaware: false,
+      username: grant,
+      password: PASSWORD,
+      ...(isDurable && { durable: true }),
+    },
     `p${seed}:`,
     version,
   )

@@ -16,6 +16,8 @@ export interface Layout {
   /** What happens once they have connected and written. */
   readonly event?: (cluster: LocalCluster) => Promise<void>
   readonly replacesMaster?: true
+  /** No replica is left to confirm a durable write. */
+  readonly lacksReplicas?: true
   /** For how long the services then write steadily, because a hold can begin some time after its cause. */
   readonly steadyMs: number
 }
@@ -80,6 +82,7 @@ export const LAYOUTS: readonly Layout[] = [
   },
   {
     name: 'standby-stops',
+    lacksReplicas: true,
     servers: TWO_HOSTS,
     event: async (cluster) => {
       await Promise.all(standbyOf(cluster).map((server) => cluster.stop(server)))
@@ -88,6 +91,7 @@ export const LAYOUTS: readonly Layout[] = [
   },
   {
     name: 'standby-gone',
+    lacksReplicas: true,
     servers: TWO_HOSTS,
     before: (cluster) => makeStale(cluster, standbyOf(cluster)),
     steadyMs: 1500,
@@ -97,6 +101,14 @@ export const LAYOUTS: readonly Layout[] = [
     servers: { sentinels: 6, quorum: 2, downAfterMs },
     before: (cluster) => makeStale(cluster, [...cluster.replicas.slice(1), ...cluster.sentinels.slice(3)]),
     steadyMs: 1500,
+  },
+  {
+    name: 'sentinels-down',
+    servers: { downAfterMs },
+    event: async (cluster) => {
+      await Promise.all(cluster.sentinels.map((sentinel) => cluster.kill(sentinel)))
+    },
+    steadyMs: downAfterMs,
   },
   { name: 'slow-link', servers: { downAfterMs: CALM_DOWN_AFTER_MS }, hasSlowLink: true, steadyMs: 100 },
 ]
