@@ -2,6 +2,7 @@ import { subscribe, unsubscribe } from 'node:diagnostics_channel'
 import type { CacheMessage, CommandMessage, ReconnectedMessage } from './delivery/tally.js'
 import type { OutageMessage, WritesBlockedMessage, WritesWaitingMessage } from './delivery/write-outage.js'
 import type { WritesLostEvent } from './loss/report.js'
+import type { PopUncertainEvent } from './once/uncertain-pop.js'
 import type { MessageGapEvent } from './pubsub/gap.js'
 import type { TopologyEvents } from './topology/events.js'
 
@@ -17,6 +18,7 @@ export type Messages = { readonly [Name in keyof TopologyEvents]: Parameters<Top
   readonly 'writes-abandoned': OutageMessage
   readonly 'writes-lost': WritesLostEvent
   readonly 'message-gap': MessageGapEvent
+  readonly 'pop-uncertain': PopUncertainEvent
   readonly cache: CacheMessage
   readonly reconnected: ReconnectedMessage
 }

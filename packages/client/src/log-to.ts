@@ -142,6 +142,9 @@ export const logTo = (logger: Logger): (() => void) => {
     'message-gap': warn(
       ({ since, until, reason }) => `a subscriber may have missed messages in the last ${until - since} ms (${reason})`,
     ),
+    'pop-uncertain': warn(
+      ({ command }) => `${command.toUpperCase()} may have taken an element that no caller received`,
+    ),
     'command-uncertain': warn(({ command }) => `${command.toUpperCase()} may have been executed: its reply was lost`),
   })
 }

@@ -1,5 +1,6 @@
 import type { Origin } from './arguments.js'
 import { systemClock as clock, idleMs } from './base/clock.js'
+import { EXPECTS_RETRIES } from './base/own-connector.js'
 import { reading } from './base/reading.js'
 import type { ClientCache } from './cache/client-cache.js'
 import { type CommandTable, UNKNOWN_TABLE } from './commands/command-table.js'
@@ -167,7 +168,7 @@ const directStages = ({ redis, origin }: Setting, session: Session): Stages => {
 }
 
 const failoverStages = (
-  { redis, origin }: Setting,
+  { client, redis, origin }: Setting,
   connector: TopologyConnector,
   { timing, failover, resend, once: options, loss }: ResolvedSentinel,
   session: Session,
@@ -182,8 +183,10 @@ const failoverStages = (
   }
   const silence = new SilenceGuard({ redis, connector, timing, clock, ping })
   const hasCache = origin.resolved.cache !== undefined
+  const retriesPops = redis.options.maxRetriesPerRequest === null || Reflect.get(client, EXPECTS_RETRIES) === true
   const once =
-    options && new (loadOnce().ExactlyOnce)({ ...shared, options, resend, hasCache, delivery: () => delivery })
+    options &&
+    new (loadOnce().ExactlyOnce)({ ...shared, options, resend, hasCache, retriesPops, delivery: () => delivery })
   const waitedMs: SilenceGuard['waitedMs'] = (command) => silence.waitedMs(command)
   const subscriber = new Subscriber({ ...shared, idleMs, gate: () => delivery.gate })
   const policy = once ?? UNTRACKED

@@ -7,6 +7,9 @@ export const MAKE_DUPLICATE: unique symbol = Symbol.for('switchmaster.duplicate'
 /** A member with this key has the methods of ioredis, if `register` has put the application's overrides above the client's. */
 export const BASE_METHODS: unique symbol = Symbol.for('switchmaster.base')
 
+/** A client has this key if `register` has made it, for an application that expects ioredis' retries. */
+export const EXPECTS_RETRIES: unique symbol = Symbol.for('switchmaster.retries')
+
 /** Marks the `Connector` of the options that a client is about to hand to the constructor of ioredis. */
 export const markConnector = <Options extends { readonly Connector: object }>(options: Options): Options => {
   Object.defineProperty(options.Connector, MADE_FOR, { value: options })

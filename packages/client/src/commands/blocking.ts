@@ -62,15 +62,24 @@ export const latestEntryIds = (call: Call): ReadonlyArray<{ readonly key: unknow
   return streams.filter(({ index }) => String(args[index]) === '$')
 }
 
+const setTimeoutOf = (command: Call, { index, unitMs }: Place, ms: number): void => {
+  // Redis 6.2 rounds a timeout of 0.001 seconds down to 0, which means no limit.
+  const rounded = Math.max(unitMs === 1 ? 1 : 2, Math.round(ms))
+  ;(command.args as unknown[])[index] = String(rounded / unitMs)
+}
+
 /** Takes what a blocking command has waited already off its timeout: sent again, it ends when it would have ended. */
 export const shorten = (command: Call, waitedMs: number): void => {
   const place = timeoutAt(command)
   if (place === undefined) return
   const timeoutMs = Number(command.args[place.index]) * place.unitMs
-  if (!(timeoutMs > 0)) return
-  // Redis 6.2 rounds a timeout of 0.001 seconds down to 0, which means no limit.
-  const left = Math.max(place.unitMs === 1 ? 1 : 2, Math.round(timeoutMs - waitedMs))
-  ;(command.args as unknown[])[place.index] = String(left / place.unitMs)
+  if (timeoutMs > 0) setTimeoutOf(command, place, timeoutMs - waitedMs)
+}
+
+/** Gives a timeout to a blocking command that would wait for ever. */
+export const limitWait = (command: Call, ms: number): void => {
+  const place = timeoutAt(command)
+  if (place && /^0+(?:\.0*)?$/.test(String(command.args[place.index]))) setTimeoutOf(command, place, ms)
 }
 
 /** The form of a blocking command that does not wait. With `isPerKey`, each argument is a key that has to be tried in turn. */

@@ -123,7 +123,7 @@ export class Chain {
     const { permissions } = this.#parts.connector
     let busy: Error | undefined
     if (!this.#hasReset)
-      oldConnections.opened(wire, permissions, serverOf(this.#parts.redis.socket)?.replication?.history, (error) => {
+      oldConnections.opened(this.#parts, serverOf(this.#parts.redis.socket)?.replication?.history, (error) => {
         busy = error
         this.#hasReset = false
       })

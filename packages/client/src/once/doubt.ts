@@ -1,4 +1,4 @@
-import { hasInvalidTimeout } from '../commands/blocking.js'
+import { blockingMs, hasInvalidTimeout } from '../commands/blocking.js'
 import { withoutExpiry } from '../commands/effects.js'
 import { type Call, specOf } from '../commands/spec.js'
 import { refusalOf } from '../delivery/retry/refusal.js'
@@ -117,6 +117,11 @@ export const judge = (
   // The marker can show that a write is missing only if the old master has updated it for that write.
   return doubt.unbatched && !doubt.unbatched.isMarked ? { type: 'unknown', because: 'unbatched' } : SEND
 }
+
+/** Whether a pop that has this verdict may just as well have taken nothing. One that has ended may have timed out. */
+export const mayBeUnserved = ({ kind, call }: Entry, { unbatched }: Doubt, { type }: Verdict): boolean =>
+  kind === 'blocking' &&
+  (type === 'unknown' || (type === 'executed' && unbatched !== undefined && Number.isFinite(blockingMs(call))))
 
 /** The commands of a transaction have the positions up to that of its EXEC. */
 const positionsOf = (command: Sendable, position: number): readonly number[] =>

@@ -1,6 +1,6 @@
 import type { Socket } from 'node:net'
 import { nextTick, setImmediate, timeOfDay } from '../base/clock.js'
-import { blocks, latestEntryIds } from '../commands/blocking.js'
+import { blocks, latestEntryIds, limitWait } from '../commands/blocking.js'
 import { type CommandTable, changesData } from '../commands/command-table.js'
 import { isIdempotent } from '../commands/idempotent.js'
 import { specOf } from '../commands/spec.js'
@@ -45,7 +45,8 @@ const mayResend = (command: Sendable, table: CommandTable): boolean => {
   return !changesData(table, command) || isIdempotent(command.name, command.args, timeOfDay())
 }
 
-export interface ExactlyOnceParts extends Pick<ClientParts, 'redis' | 'session' | 'connector' | 'clock' | 'hasCache'> {
+export interface ExactlyOnceParts
+  extends Pick<ClientParts, 'redis' | 'session' | 'connector' | 'clock' | 'hasCache' | 'retriesPops'> {
   /** Delivery is made later, with this as its policy. */
   readonly delivery: () => Delivery
   readonly options: ResolvedOnce
@@ -130,6 +131,10 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
       kind === 'write' && isDisposable(command) ? 'direct' : kind,
       this.#tickBeganAt,
     )
+    const { blockingTimeout = 0 } = redis.options
+    // Only the server can end a wait without the risk that it has served the pop meanwhile.
+    if (kind === 'blocking' && blockingTimeout > 0)
+      for (const call of [command, entry.call]) limitWait(call, blockingTimeout)
     if (command.doubt) {
       entry.inherit(command.doubt)
       command.doubt = undefined

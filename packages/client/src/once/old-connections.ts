@@ -1,8 +1,7 @@
 import { isBusy } from '../server/exchange.js'
-import type { UserPermissions } from '../server/permissions.js'
 import { encode } from './marker.js'
+import type { ConnectionParts } from './parts.js'
 import type { PopEvidence } from './pop-evidence.js'
-import type { Wire } from './wire.js'
 
 /** A connection as the server knows it. An ID alone is used again after a restart. */
 interface Identity {
@@ -12,14 +11,19 @@ interface Identity {
 
 /**
  * Ends the lost connections on which a write outside a batch, such as a blocking pop, or a batch in MULTI could still run. The
- * marker cannot always stop those. It takes CLIENT KILL, so it has no effect for a user without that permission.
+ * marker cannot always stop those. That takes CLIENT KILL. A user who may only call CLIENT UNBLOCK still ends the wait of a pop.
  */
 export class OldConnections {
   #current: Identity | undefined
   readonly #lost = new Map<Identity, PopEvidence | undefined>()
 
   /** `history` is the replication ID of the new connection's master. After `onBusy`, this has to be called again. */
-  opened(wire: Wire, permissions: UserPermissions, history: string | undefined, onBusy: (error: Error) => void): void {
+  opened(
+    { wire, marker, connector, session }: ConnectionParts,
+    history: string | undefined,
+    onBusy: (error: Error) => void,
+  ): void {
+    const { permissions } = connector
     this.#current = undefined
     if (!permissions.allows('client|info')) return
     const lost = [...this.#lost]
@@ -33,7 +37,12 @@ export class OldConnections {
           if (isBusy(reply)) busy = reply
         })
       }
-      if (pop && pop.history === history) pop.collect(wire, id, kill)
+      // Only the history shows that the ID is one of this server. The transaction would end the application's WATCH.
+      if (history !== undefined && pop?.history === history && !session.isWatchedOnServer)
+        pop.unblock(wire, id, marker, (refusal) => {
+          busy = refusal
+        })
+      if (pop && pop.history === history) pop.collect(wire, id, marker, kill)
       else kill()
     }
     wire.request(encode('client', 'info'), 1, ([reply]) => {

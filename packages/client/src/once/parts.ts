@@ -23,6 +23,8 @@ export interface ClientParts extends RecorderParts {
   readonly waitMs: number
   /** Whether a resync extends these limits. */
   readonly waitsForResync: boolean
+  /** Whether the application has asked for retries, so that a pop which may have taken nothing waits again. */
+  readonly retriesPops: boolean
   /** Whether a command of a lost connection still waits for its result, which only the current marker can show. */
   readonly hasDoubts: () => boolean
   /** Makes the error for a marker that the user may not use. */

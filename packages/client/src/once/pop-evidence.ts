@@ -4,7 +4,7 @@ import { type Call, specOf } from '../commands/spec.js'
 import type { Sendable } from '../ioredis/command.js'
 import { helloField, type ServerDescription } from '../server/description.js'
 import type { OptionalCommand, UserPermissions } from '../server/permissions.js'
-import { isError } from './marker.js'
+import { EXEC, encode, isError, isTemporary, type Marker, MULTI } from './marker.js'
 import type { Wire } from './wire.js'
 
 /** Something on the server that changes whenever a pop is served. Other clients can change it too. */
@@ -80,13 +80,19 @@ export class PopEvidence {
   /** The replication ID of the master on which it has waited. No other node knows anything about it. */
   readonly history: string | undefined
   readonly #name: string
+  readonly #position: number
   readonly #indicator: Indicator
   readonly #permissions: UserPermissions
   #before: readonly unknown[] = []
 
-  constructor(command: Sendable, server: ServerDescription | undefined, permissions: UserPermissions) {
+  constructor(
+    { command, position }: { readonly command: Sendable; readonly position: number },
+    server: ServerDescription | undefined,
+    permissions: UserPermissions,
+  ) {
     this.history = server?.replication?.history
     this.#name = specOf(command).name
+    this.#position = position
     this.#indicator = indicatorFor(command, server)
     this.#permissions = permissions
   }
@@ -98,9 +104,24 @@ export class PopEvidence {
     })
   }
 
+  /**
+   * Ends the wait of the lost connection with this ID, which would take the next element. It must be on this server.
+   * A pause blocks a connection too, and unblocking that one can crash the server, so a write puts this off until after a pause.
+   */
+  unblock(wire: Wire, id: string, marker: Marker, onRefused: (error: Error) => void): void {
+    if (!this.#permissions.allows('client|unblock')) return
+    wire.request(MULTI + marker.renewal() + encode('client', 'unblock', id) + EXEC, 4, (replies) => {
+      const [, , queued, results] = replies
+      const refusal = replies.find(isTemporary)
+      if (refusal) onRefused(refusal)
+      else this.#permissions.note('client|unblock', queued)
+      this.isUnserved ||= Array.isArray(results) && Number(results[1]) === 1
+    })
+  }
+
   /** Runs on a later connection to the same master. `kill` ends the old one, which has this ID, if the user may do that. */
-  collect(wire: Wire, id: string, kill: () => void): void {
-    let [wasWaiting, isGone] = [false, false]
+  collect(wire: Wire, id: string, marker: Marker, kill: () => void): void {
+    let [wasWaiting, isGone, hasEnded] = [false, false, false]
     this.#ask(wire, 'client|list', [{ name: 'client', args: ['list', 'id', id] }], ([line]) => {
       // If the last command is the batch that has found nothing, the pop has not arrived yet.
       wasWaiting = new RegExp(` flags=\\w*b.* cmd=${this.#name} | cmd=eval`).test(String(line))
@@ -112,8 +133,12 @@ export class PopEvidence {
       isGone = /does not exist/.test(String(error))
       this.isUnserved ||= isGone && wasWaiting
     })
+    // The pop may have timed out on a connection that the server still has.
+    wire.request(encode('zscore', marker.key, 'done'), 1, ([done]) => {
+      hasEnded = Number(String(done)) >= this.#position
+    })
     this.#read(wire, (replies) => {
-      this.isUnserved ||= isGone && this.#indicator.showsNoPop(this.#before, replies)
+      this.isUnserved ||= (isGone || hasEnded) && this.#indicator.showsNoPop(this.#before, replies)
     })
   }
 

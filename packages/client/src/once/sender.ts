@@ -14,7 +14,7 @@ import { parseInfo } from '../server/info.js'
 import type { ReplicationInfo } from '../server/replication.js'
 import { membersOf, type Transaction, transactionOf } from '../session/transactions.js'
 import { Chain } from './chain.js'
-import { judge, type Verdict } from './doubt.js'
+import { judge, mayBeUnserved, type Verdict } from './doubt.js'
 import { type Doubt, Entry, GONE, isExec, isWrite, REJECTED, type Route, type Unbatched } from './entry.js'
 import { readOverwritten, undecided } from './errors.js'
 import { type HoldingList, holdingListFor, popsOneList } from './holding-list.js'
@@ -34,6 +34,7 @@ import type { ConnectionParts } from './parts.js'
 import { PopEvidence } from './pop-evidence.js'
 import { isMalformedInScript, isNotRunByScript, type Recording } from './recorder.js'
 import { namesWrite, publishes } from './scripts.js'
+import { reportPop } from './uncertain-pop.js'
 
 /** This limits what has to be sent again behind a batch that has failed, and the records in the marker. */
 const MAX_BATCHES = 4096
@@ -263,9 +264,7 @@ export class Sender {
     wire.addCommand(list.move)
     wire.request('', 1, ([reply]) => {
       moved = reply
-      if (!hasData(moved)) return
-      stopBlockingTimeout(command)
-      entry.served = recorder.decode(call, moved)
+      if (hasData(moved)) entry.served = recorder.decode(call, moved)
     })
     this.sendMarked([entry], { entries: [pop], position: entry.position }, 'script', (outcome) => {
       entry.served = undefined
@@ -371,6 +370,7 @@ export class Sender {
       // The commands of a transaction have the position of their EXEC.
       if (entry.kind !== 'member') entry.position ||= marker.nextPosition()
       entry.markSent(route)
+      if (entry.kind !== 'read' && specOf(entry.command).mayBlock) stopBlockingTimeout(entry.command)
       if (entry.command.followUp) this.#parts.wire.followUps.push(entry.command.followUp)
       backlog.cursor = entry.next
     }
@@ -420,7 +420,7 @@ export class Sender {
     const { wire, session, rounds, redis, connector } = this.#parts
     const { command } = entry
     const unbatched = entry.unbatched as Unbatched
-    unbatched.pop = new PopEvidence(command, serverOf(redis.socket), connector.permissions)
+    unbatched.pop = new PopEvidence(entry, serverOf(redis.socket), connector.permissions)
     unbatched.pop.begin(wire)
     // XREADGROUP can take entries without changing its key.
     const watches = specOf(command).name !== 'xreadgroup' && !session.isWatchedOnServer
@@ -428,16 +428,14 @@ export class Sender {
       wire.addCommand({ name: 'watch', args: namedKeys(command) })
       wire.request('', 1)
     }
-    wire.request(entry.data, 1, ([reply]) => {
+    wire.addCommand(entry.call)
+    wire.request('', 1, ([reply]) => {
       if (reply === null) entry.setReply(null)
       else if (isRefusal(reply)) {
         // The server may still accept the trailer, which must not speak for the retry.
         this.#renumber(entry)
         this.retryLater(reply)
-      } else {
-        stopBlockingTimeout(command)
-        entry.setReply(reply, rounds.issue())
-      }
+      } else entry.setReply(reply, rounds.issue())
     })
     this.addTrailer(entry, watches)
   }
@@ -517,7 +515,11 @@ export class Sender {
     const doubt = entry.earlier as Doubt
     // A marker that has a new name is not missing because it has expired.
     const mayOutliveMarker = doubt.mayOutliveMarker === true && doubt.position > marker.renamedAt
-    const verdict = judge(entry, { ...doubt, mayOutliveMarker }, link.progress, this.server)
+    let verdict = judge(entry, { ...doubt, mayOutliveMarker }, link.progress, this.server)
+    if (this.#parts.retriesPops && !command.isSettled && mayBeUnserved(entry, doubt, verdict)) {
+      reportPop(this.#parts, command)
+      verdict = { type: 'repeat' }
+    }
     const ticket = kind === 'message' || (kind === 'read' && !this.isDurableRead(command)) ? 0 : link.ticket
     entry.requeue()
     switch (verdict.type) {

@@ -1,5 +1,5 @@
 import type { Redis as IORedis } from 'ioredis'
-import { hasCopiedConnector, MAKE_DUPLICATE, withoutCopiedConnector } from '../base/own-connector.js'
+import { EXPECTS_RETRIES, hasCopiedConnector, MAKE_DUPLICATE, withoutCopiedConnector } from '../base/own-connector.js'
 import { ForeignCommands } from '../ioredis/foreign-commands.js'
 import { isApplied, type Variables } from '../options/variables.js'
 import { adapt } from './adapt.js'
@@ -122,6 +122,7 @@ export class Replacement {
       constructor: { value: this.Facade, configurable: true, writable: true },
       // As in ioredis, the duplicate of a subclass's client is not made by the subclass.
       [MAKE_DUPLICATE]: { value: (options: Members) => new this.Facade(options) },
+      [EXPECTS_RETRIES]: { value: true },
     })
     this.#notices.start(client.logTo)
     return {

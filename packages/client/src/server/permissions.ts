@@ -12,6 +12,7 @@ export type OptionalCommand =
   | 'client|kill'
   | 'client|list'
   | 'client|tracking'
+  | 'client|unblock'
   | 'ping'
   | 'eval'
   | 'eval_ro'

@@ -1,5 +1,6 @@
-import type { Redis } from '@switchmaster/client'
+import type { Options, PopUncertainEvent, Redis } from '@switchmaster/client'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest'
+import { aclRules } from '../../../../e2e/src/clusters/local/users.js'
 import { next } from '../support.js'
 import { EXECUTED, result, results, Stage, UNKNOWN } from './stage.js'
 
@@ -8,11 +9,19 @@ let isOld: boolean
 beforeAll(async () => {
   stage = await Stage.start(1)
   isOld = String(await stage.ask('INFO', 'server')).includes('redis_version:6.')
+  await stage.ask('ACL', 'SETUSER', 'program', 'on', '>secret', ...aclRules('redis', 'program'))
 })
 afterEach(() => stage.reset())
 afterAll(() => stage?.close())
 
 const RESTRICTED = ['-@dangerous', '+info', '+role']
+
+/** These change the server's counts of commands. */
+const OTHER_WORK = ['rpush busy a', 'blpop busy 0', 'zadd busy 1 a', 'bzpopmin busy 0']
+
+/** A client with the shipped application user. */
+const program = (options: Options = {}) =>
+  stage.client({ durable: true, username: 'program', password: 'secret', ...options })
 
 /** The server runs these commands in one go, before the commands behind a pop that they serve. */
 const atOnce = async (...lines: string[]) => {
@@ -139,6 +148,49 @@ describe.for([
     await delay.release()
   })
 
+  it('gets the next element if a lost connection still waits, however busy the server is', async () => {
+    const redis = await program()
+    const { answer } = await waiting(redis, line)
+    await atOnce(...OTHER_WORK)
+    const delay = stage.relay.delay()
+    delay.abandon()
+    await stage.until('the retry', () => redis.stats().resent === 1)
+    await popWaits()
+    await atOnce(feed)
+    expect(String(await answer)).toContain('element')
+    await delay.release()
+  })
+
+  it('is not taken for unserved if a pause holds the rest of its lost connection', async () => {
+    const { answer } = await waiting(await program(), line)
+    const delay = stage.relay.delay()
+    stage.relay.deafen()
+    await atOnce(feed, 'client pause 1000 write')
+    stage.relay.hear()
+    delay.abandon()
+    expect(await answer).toBe(EXECUTED)
+    await delay.release()
+  })
+
+  it('waits again and reports its doubt if the application has asked for retries', async () => {
+    const redis = await program({ maxRetriesPerRequest: null })
+    const { answer, kill } = await waiting(redis, line)
+    const [event] = await Promise.all([next(redis, 'pop-uncertain'), atOnce(feed, kill)])
+    expect(event).toMatchObject({ command: line.split(' ')[0], keys: expect.arrayContaining(['k']), reply: undefined })
+    await popWaits()
+    await atOnce(feed)
+    expect(String(await answer)).toContain('element')
+  })
+
+  it('has no wait left on the server once blockingTimeout has ended it', async () => {
+    if (line.startsWith('x')) await stage.ask('XGROUP', 'CREATE', 'k', 'g', '$', 'MKSTREAM')
+    const redis = await program({ blockingTimeout: 50 })
+    const pop = () => result(redis.call(...(line.split(' ') as [string])))
+    expect(await pop()).toBeNull()
+    await atOnce(feed)
+    expect(String(await pop())).toContain('element')
+  })
+
   it('goes on waiting if the server shows that it has taken nothing', async () => {
     const redis = await restricted()
     const { answer, kill } = await waiting(redis, line)
@@ -182,4 +234,39 @@ it('a move goes on waiting if every reply since its first attempt is lost, and i
   relay.hear()
   await atOnce(kill, 'rpush k a')
   expect(await answer).toBe('a')
+})
+
+it.each(['bzpopmin k 0.1', 'xreadgroup GROUP g c BLOCK 100 STREAMS k >'])(
+  '%s resolves with null if it has timed out on a lost connection that the server still has',
+  async (line) => {
+    if (line.startsWith('x')) await stage.ask('XGROUP', 'CREATE', 'k', 'g', '$', 'MKSTREAM')
+    const redis = await program()
+    await redis.incr('n')
+    const { relay } = stage
+    relay.deafenAt(/watch|xinfo/)
+    const answer = result(redis.call(...(line.split(' ') as [string])))
+    const [marker = ''] = await stage.markers()
+    await stage.until('the timeout', async () => Number(await stage.ask('ZSCORE', marker, 'done')) > 1)
+    const delay = relay.delay()
+    relay.deafenAt(/^$/)
+    relay.hear()
+    delay.abandon()
+    expect(await answer).toBeNull()
+    await delay.release()
+  },
+)
+
+it('a pop gets its element although the reply is late for blockingTimeout', async () => {
+  const redis = await stage.client({ durable: true, blockingTimeout: 50 })
+  await redis.rpush('k', 'a')
+  await stage.ask('CLIENT', 'PAUSE', 300, 'WRITE')
+  expect(await result(redis.blpop('k', 0))).toEqual(['k', 'a'])
+})
+
+it.each(['blpop k 0', 'blpop other k 0'])('%s reports the element that it takes after commandTimeout', async (line) => {
+  const redis = await stage.client({ durable: true, commandTimeout: 1000 })
+  const { answer } = await waiting(redis, line)
+  expect(await answer).toContain('unknown')
+  const [event] = await Promise.all([next<PopUncertainEvent>(redis, 'pop-uncertain'), atOnce('rpush k a')])
+  expect(event?.reply).toEqual(['k', 'a'])
 })

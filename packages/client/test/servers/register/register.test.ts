@@ -211,6 +211,20 @@ describe('a write whose reply is lost', () => {
   })
 })
 
+it.each(['Redis', '(class extends Redis {})'])('a pop of %s that may have taken nothing waits again', async (Class) => {
+  const code = `
+    const Redis = require('ioredis-5'), worker = new ${Class}(options), other = new Redis(${JSON.stringify(placeOf(cluster.master))})
+    ;(async () => {
+      const id = await worker.client('ID'), popped = worker.bzpopmin('jobs', 0)
+      for (let i = 0; i < 100000 && !/cmd=bzpopmin/.test(await other.client('LIST', 'ID', id)); i++);
+      worker.on('pop-uncertain', () => other.zadd('jobs', 0, 'second'))
+      await other.multi().zadd('others', 0, 'a').bzpopmin('others', 0).client('KILL', 'ID', id).exec()
+      console.log(JSON.stringify(await popped))
+      process.exit()
+    })()`
+  expect(resultOf(await registered(code, { SWITCHMASTER_RESEND: 'once' }))).toEqual(['jobs', 'second', '0'])
+})
+
 describe('what it says', () => {
   const twoClients =
     "for (const n of [1, 2]) { const redis = new (require('ioredis-5'))(options); redis.ping().then(() => redis.quit()) }"

@@ -32,7 +32,7 @@ const APPLICATION = words(`
   publish subscribe unsubscribe psubscribe punsubscribe spublish ssubscribe sunsubscribe
   pubsub|channels pubsub|numpat pubsub|numsub pubsub|shardchannels pubsub|shardnumsub
   scan randomkey dbsize memory|usage
-  client|caching client|getname client|id client|info client|setinfo client|setname client|tracking
+  client|caching client|getname client|id client|info client|setinfo client|setname client|tracking client|unblock
   command command|count command|getkeys command|info
 `)
 

@@ -1,0 +1,39 @@
+import { channel } from 'node:diagnostics_channel'
+import { nextTick } from '../base/clock.js'
+import { namedKeys } from '../commands/keys.js'
+import type { TopologyConnector } from '../connection/connector.js'
+import type { Adapter } from '../ioredis/adapter.js'
+import type { Sendable } from '../ioredis/command.js'
+import { transformed } from '../ioredis/results.js'
+
+/** The event `pop-uncertain` of a client, and the message on the channel `switchmaster:pop-uncertain`. */
+export interface PopUncertainEvent {
+  /** The master name, as configured in Sentinel. */
+  readonly masterName: string
+  /** The command's name, in lower case. */
+  readonly command: string
+  /** The keys that it has named, with `keyPrefix`. */
+  readonly keys: readonly string[]
+  /** What it has taken after its caller had given up; `undefined` if the client cannot tell whether it has taken anything. */
+  readonly reply: unknown
+}
+
+const uncertainPops = channel('switchmaster:pop-uncertain')
+
+/** Reports a pop whose caller gets no error, or has already had one, although an element may have left its queue. */
+export const reportPop = (
+  { redis, connector }: { readonly redis: Adapter; readonly connector: TopologyConnector },
+  command: Sendable,
+  taken?: unknown,
+): void => {
+  const event: PopUncertainEvent = {
+    masterName: connector.watch.name,
+    command: command.name.toLowerCase(),
+    keys: namedKeys(command).map(String),
+    reply: taken === undefined ? undefined : transformed(command, taken),
+  }
+  nextTick(() => {
+    uncertainPops.publish(event)
+    redis.emit('pop-uncertain', event)
+  })
+}
