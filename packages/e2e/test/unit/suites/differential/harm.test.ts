@@ -8,9 +8,10 @@ const linesOf = (seed: number) => programOf(seed, 7).steps.map(({ text }) => tex
 
 it('draws every combination of habit, layout and user from consecutive seeds', () => {
   const drawn = Array.from({ length: COMBINATIONS }, (_, index) => combinationOf(1000 + index))
-  expect(new Set(drawn.map(({ habit, layout, grant }) => [habit.name, layout.name, grant].join())).size).toBe(
-    COMBINATIONS,
-  )
+  const names = (list: typeof drawn) => list.map(({ habit, layout, grant }) => [habit.name, layout.name, grant].join())
+  expect(new Set(names(drawn.filter(({ isDurable }) => !isDurable))).size).toBe(COMBINATIONS / 2)
+  const durable = drawn.filter(({ isDurable }) => isDurable).map(({ layout }) => layout.name)
+  expect(durable).toEqual(expect.arrayContaining(['sentinels-down', 'slow-link']))
 })
 
 it('draws the same program from a seed, and another one for its combination from a later seed', () => {
