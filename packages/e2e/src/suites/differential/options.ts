@@ -27,7 +27,7 @@ const COMMAND_LINE = commandLine<Values>('npm run differential --', (command) =>
       new Option(
         '--mode <name>',
         'the client option to turn on, or a random combination; faults is durable: true through crashes and cuts; ' +
-          'harm is the default client in services that stall, with a healthy master',
+          'harm is the client in services that stall, with a healthy master',
       )
         .choices([...MODES, 'harm'])
         .default('default'),

@@ -5,7 +5,7 @@ import { anyOptions } from '../draw.js'
 import { Program } from '../program.js'
 import { GRANTS, type Grant, PASSWORD } from './grants.js'
 import { awaitWrite, HABITS, type Habit, writeSteadily } from './habits.js'
-import { LAYOUTS, type Layout } from './layouts.js'
+import { LAYOUTS, type Layout, SENTINELS_DOWN } from './layouts.js'
 
 export interface Combination {
   readonly layout: Layout
@@ -23,8 +23,8 @@ export const COMBINATIONS: number = 2 * CYCLE
 export const combinationOf = (seed: number): Combination => {
   const pick = <T>(list: readonly T[]): T => list[seed % list.length] as T
   const [layout, grant, habit] = [pick(LAYOUTS), pick(GRANTS), pick(HABITS)]
-  const mayBeDurable = !layout.lacksReplicas && grant !== 'no-wait' && habit.end === undefined
-  return { layout, grant, habit, isDurable: mayBeDurable && Math.floor(seed / CYCLE) % 2 === 1 }
+  const isDurable = Math.floor(seed / CYCLE) % 2 === 1 && grant !== 'no-wait' && habit.end === undefined
+  return { layout: isDurable && layout.lacksReplicas ? SENTINELS_DOWN : layout, grant, habit, isDurable }
 }
 
 const someActions = fc.array(fc.oneof(...CLIENT_ACTIONS, ...MASTER_ACTIONS), { maxLength: 15, size: 'max' })

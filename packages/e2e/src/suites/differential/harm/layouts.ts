@@ -102,13 +102,15 @@ export const LAYOUTS: readonly Layout[] = [
     before: (cluster) => makeStale(cluster, [...cluster.replicas.slice(1), ...cluster.sentinels.slice(3)]),
     steadyMs: 1500,
   },
-  {
-    name: 'sentinels-down',
-    servers: { downAfterMs },
-    event: async (cluster) => {
-      await Promise.all(cluster.sentinels.map((sentinel) => cluster.kill(sentinel)))
-    },
-    steadyMs: downAfterMs,
-  },
   { name: 'slow-link', servers: { downAfterMs: CALM_DOWN_AFTER_MS }, hasSlowLink: true, steadyMs: 100 },
 ]
+
+/** A durable client gets this in place of a layout that lacks replicas. */
+export const SENTINELS_DOWN: Layout = {
+  name: 'sentinels-down',
+  servers: { downAfterMs },
+  event: async (cluster) => {
+    await Promise.all(cluster.sentinels.map((sentinel) => cluster.kill(sentinel)))
+  },
+  steadyMs: downAfterMs,
+}
