@@ -10,6 +10,9 @@ export const prefixOfUser = (prefix: string, user = 'default'): string =>
 export const patternFor = (prefix: string): string =>
   `${prefix.replace(/[*?[\]\\]/g, '\\$&').replace(/[ \t-\r]/g, '?')}*`
 
+/** The glob pattern for the name of any holding list, which ends in the marker's UUID and a SHA-1. */
+export const HOLDING_LIST_PATTERN: string = `*-????-????-????-????????????:${'?'.repeat(40)}`
+
 /** The user that a successful command has authenticated as, if it is AUTH or HELLO with AUTH. */
 export const userAfter = (call: Call): string | undefined => {
   const [{ name }, { args }] = [specOf(call), call]

@@ -22,8 +22,12 @@ export const numberIn = (fields: Fields, name: string): number | undefined => {
 }
 
 /** The number of keys in all databases. */
-export const keysIn = (info: Fields): number =>
-  Object.entries(info).reduce(
-    (sum, [name, text]) => sum + Number((/^db\d+$/.test(name) && /^keys=(\d+)/.exec(text)?.[1]) || 0),
-    0,
+export const keysIn = (info: Fields): number => [...keysByDatabase(info).values()].reduce((sum, keys) => sum + keys, 0)
+
+/** The number of keys in each database that has any. */
+export const keysByDatabase = (info: Fields): Map<number, number> =>
+  new Map(
+    Object.entries(info)
+      .filter(([name]) => /^db\d+$/.test(name))
+      .map(([name, text]) => [Number(name.slice(2)), Number(/^keys=(\d+)/.exec(text)?.[1] ?? 0)]),
   )

@@ -17,6 +17,22 @@ export interface Observation {
   readonly lease?: Pick<Failover, 'isolation' | 'leaseTimeoutMs'>
   /** Only `doctor` asks, and only if a sentinel has the failover hook. */
   readonly deniedToHook?: readonly MissingRules[]
+  /** Only `doctor` searches for them, on the master. */
+  readonly holdingLists?: HoldingLists | undefined
+}
+
+export interface HoldingLists {
+  readonly stranded: readonly StrandedList[]
+  /** A sentence for each reason why there may be more. */
+  readonly gaps: readonly string[]
+}
+
+/** A holding list whose elements no client has taken out. */
+export interface StrandedList {
+  readonly db: number
+  readonly key: string
+  /** Its first elements. */
+  readonly elements: readonly string[]
 }
 
 /** The ACL rules that a user needs on one server. */

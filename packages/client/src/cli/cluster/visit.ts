@@ -70,16 +70,12 @@ const turnedAwayFor = (reason: string): Layer | undefined => {
   return reason.includes('max number of clients') ? 'room' : undefined
 }
 
-/**
- * Sends commands to one server on a new connection. It never rejects: a failure resolves with its layer and reason. With
- * `hold`, the connection stays open until that is aborted.
- */
-export const visit = async (
+/** Runs `use` on a new connection, which `use` has to close. It never rejects: a failure resolves with its layer and reason. */
+export const withConnection = async <T>(
   address: Address,
   entry: Entry,
-  commands: Commands,
-  hold?: AbortSignal,
-): Promise<Answered | Unreached> => {
+  use: (connection: SideConnection, signal: AbortSignal) => Promise<T>,
+): Promise<T | Unreached> => {
   const { tls, translate, limitMs: ms, signal: ended } = entry
   const late = new Error(`no reply within ${Math.round(ms)} ms`)
   let layer = 'route' as Layer
@@ -93,16 +89,7 @@ export const visit = async (
   }
   try {
     const endpoint = { address, dial: dialByLayer, login: () => entry }
-    return await SideConnection.open(endpoint, { clock, ms, late, signal: ended }, async (connection, signal) => {
-      const askedAt = clock.now()
-      const { replies, authError } = await connection.send(commands, signal)
-      const roundTripMs = clock.now() - askedAt
-      if (hold && !hold.aborted) hold.addEventListener('abort', () => connection.socket.destroy(), { once: true })
-      else connection.socket.destroy()
-      const refusal = authError ?? replies.find(isAboutPassword)
-      if (refusal) return { type: 'unreached', layer: 'password', reason: reasonOf(refusal) }
-      return { type: 'answered', replies, roundTripMs }
-    })
+    return await SideConnection.open(endpoint, { clock, ms, late, signal: ended }, use)
   } catch (error) {
     const reason = reasonOf(error)
     if (isAboutName(error)) return { type: 'unreached', layer: 'name', reason }
@@ -114,5 +101,23 @@ export const visit = async (
     return { type: 'unreached', layer: layer === 'answer' && hungUp(error, entry) ? 'tls' : layer, reason }
   }
 }
+
+/** Sends commands to one server on a new connection. With `hold`, the connection stays open until that is aborted. */
+export const visit = (
+  address: Address,
+  entry: Entry,
+  commands: Commands,
+  hold?: AbortSignal,
+): Promise<Answered | Unreached> =>
+  withConnection<Answered | Unreached>(address, entry, async (connection, signal) => {
+    const askedAt = clock.now()
+    const { replies, authError } = await connection.send(commands, signal)
+    const roundTripMs = clock.now() - askedAt
+    if (hold && !hold.aborted) hold.addEventListener('abort', () => connection.socket.destroy(), { once: true })
+    else connection.socket.destroy()
+    const refusal = authError ?? replies.find(isAboutPassword)
+    if (refusal) return { type: 'unreached', layer: 'password', reason: reasonOf(refusal) }
+    return { type: 'answered', replies, roundTripMs }
+  })
 
 const isAboutPassword = (reply: unknown): boolean => reply instanceof Error && reply.message.startsWith('NOAUTH')

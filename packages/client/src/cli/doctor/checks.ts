@@ -22,6 +22,7 @@ import { diskFails, noPersistence, rewriteFails } from './checks/persistence.js'
 import { noPromotableReplica, noReplica } from './checks/replicas.js'
 import { roleNotStored, snapshotsOnly, supervisorMissing } from './checks/restart.js'
 import { clientRights, hookRights, sentinelRights, switchoverRights } from './checks/rights.js'
+import { elementStranded } from './checks/stranded.js'
 import { commandsRenamed, limitsDiffer, persistenceDiffers, replicaWritable, usersDiffer } from './checks/successors.js'
 import { unreachable } from './checks/unreachable.js'
 import { versionsDiffer } from './checks/versions.js'
@@ -83,6 +84,7 @@ export const CHECKS: readonly Check[] = [
   durableNeedsAll,
   durableAtRisk,
   durableEvicted,
+  elementStranded,
   noPersistence,
   snapshotsOnly,
   supervisorMissing,

@@ -8,6 +8,7 @@ import type { ExitCode, Surroundings } from '../surroundings.js'
 import { CHECKS, SUGGESTIONS } from './checks.js'
 import { diagnose, problemsIn } from './diagnosis.js'
 import { examineNode, examinePeers } from './examine.js'
+import { findHoldingLists } from './holding-lists.js'
 import { invocationOf, loginHint } from './invocation.js'
 import { OF_SENTINELS } from './permissions.js'
 import { diagnosisAsJson, diagnosisAsText } from './text.js'
@@ -41,7 +42,9 @@ export const doctor = async (flags: Flags, surroundings: Surroundings): Promise<
     ask: (node, entry) => examineNode(node, entry, keyspaceOf(resolved), once),
     tries: OF_SENTINELS,
   })
-  const observation = await examinePeers({ ...gathered, once, lease }, entries(secrets, { translate, limitMs }))
+  const [seen, entry] = [{ ...gathered, once, lease }, entries(secrets, { translate, limitMs })]
+  const [examined, holdingLists] = await Promise.all([examinePeers(seen, entry), findHoldingLists(seen, entry.node)])
+  const observation = { ...examined, holdingLists }
   const invocation = invocationOf(
     { flags, secrets, provenance: resolved.provenance, observation, translate },
     surroundings,

@@ -13,6 +13,7 @@ import { isAnnouncedAsLoopback } from './announced-addresses.js'
 const HARMLESS = [
   /^redis-cli -h \S+ -p \S+ (INFO|PING|TIME|--bigkeys|(CLIENT|ACL) LIST|CONFIG GET|ACL SETUSER \{user\})/,
   /^redis-cli -h \S+ -p \S+ SENTINEL (SENTINELS|REPLICAS|CKQUORUM) /,
+  /^redis-cli -h \S+ -p \S+ -n \S+ LRANGE /,
   /^(\w+=\S+ )*switchmaster (doctor|status|env)\b/,
   /^(getent|openssl) /,
 ]

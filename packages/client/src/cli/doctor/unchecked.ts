@@ -67,6 +67,7 @@ const GAPS: Readonly<Record<string, Gap>> = {
     ({ users }) => users === undefined,
     'Comparing the other users needs ACL LIST, which is not available',
   ),
+  'holding-lists': ({ holdingLists }) => holdingLists?.gaps.join(' ') ?? false,
   'sentinel-permissions': onNodes(
     ({ sentinelUser, hidesPermissions = false }) => sentinelUser === undefined || hidesPermissions,
     "CLIENT LIST and ACL DRYRUN did not show what the sentinels' user may do",

@@ -146,7 +146,7 @@ describe.concurrent('doctor', () => {
         failover: 'failover-timeout 10000 parallel-syncs 10',
         ...{ user: 'default', peer_user: 'default', sentinel_user: 'default', rights: `'&*' '+client|list'` },
         ...{ replication_user: `''`, password: `''`, sentinel_password: `''`, events: 'KEA' },
-        ...{ room: 300_000_000, enough: 2_000_000, maxmemory: 0, policy: 'noeviction' },
+        ...{ room: 300_000_000, enough: 2_000_000, maxmemory: 0, policy: 'noeviction', db: 1, list: 'held' },
         ...{
           followers: 1,
           priority: 100,

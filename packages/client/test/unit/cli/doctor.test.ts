@@ -100,6 +100,10 @@ const SPOILED: Readonly<Record<string, Observation>> = {
       config: { 'repl-backlog-size': '200000000' },
     }),
   ),
+  'element-stranded': {
+    ...observed(),
+    holdingLists: { stranded: [{ db: 0, key: 'list', elements: ['job'] }], gaps: [] },
+  },
   'fork-slow': observed(replicaAt(6380, { info: { latest_fork_usec: '2500000' } })),
   'backlog-small': observed(masterAt(6379, { examined: { bytesPerSecond: 500_000 } })),
   'failover-timeout-short': observed(
