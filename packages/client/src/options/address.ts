@@ -100,7 +100,8 @@ const checkSeed = (entry: unknown, where: Where): Seed => {
   }
   const fields = entry as Readonly<Record<string, unknown>>
   const { port, family, servername } = fields
-  if (fields.tls) throw configError(`${where('.tls')} would not turn TLS on. Set the option sentinelTLS, or REDIS_TLS_CA_FILE.`)
+  if (fields.tls)
+    throw configError(`${where('.tls')} would not turn TLS on. Set the option sentinelTLS, or REDIS_TLS_CA_FILE.`)
   return {
     host: checkHost(fields, where),
     port: port === undefined || port === null ? SENTINEL_PORT : parsePort(port, where('.port')),

@@ -131,7 +131,7 @@ describe('the environment', () => {
     [{ REDIS_SENTINELS: 'a - b' }, "got '-'"],
     [{ REDIS_SENTINELS: '$HOSTS' }, "got '$HOSTS'"],
     [{ REDIS_SENTINELS: 'a:1,password=x;hunter2' }, 'password=******'],
-    [{ REDIS_SENTINELS: '[{"host":"a","tls":true}]' }, "would not turn TLS on"],
+    [{ REDIS_SENTINELS: '[{"host":"a","tls":true}]' }, 'would not turn TLS on'],
     [{ REDIS_SENTINEL_SERVICE_HOST: 'a:1', REDIS_SENTINEL_SERVICE_PORT: '2' }, 'remove one of them'],
     [{ REDIS_URL: ' ' }, 'Expected a URL in REDIS_URL'],
   ])('%j is refused: %s', (env, message) => {
