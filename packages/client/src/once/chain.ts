@@ -122,8 +122,9 @@ export class Chain {
     const { session, marker, durable, oldConnections, onReset, wire, rounds, recorder, obstacles } = this.#parts
     const { permissions } = this.#parts.connector
     let busy: Error | undefined
+    const history = serverOf(this.#parts.redis.socket)?.replication?.history
     if (!this.#hasReset)
-      oldConnections.opened(this.#parts, serverOf(this.#parts.redis.socket)?.replication?.history, (error) => {
+      oldConnections.opened({ wire, marker, permissions, history, isWatching: session.isWatchedOnServer }, (error) => {
         busy = error
         this.#hasReset = false
       })

@@ -1,12 +1,23 @@
 import { isBusy } from '../server/exchange.js'
-import { encode } from './marker.js'
-import type { ConnectionParts } from './parts.js'
+import type { UserPermissions } from '../server/permissions.js'
+import { encode, type Marker } from './marker.js'
 import type { PopEvidence } from './pop-evidence.js'
+import type { Wire } from './wire.js'
 
 /** A connection as the server knows it. An ID alone is used again after a restart. */
 interface Identity {
   readonly id: string
   readonly address: string
+}
+
+interface NewConnection {
+  readonly wire: Wire
+  readonly marker: Marker
+  readonly permissions: UserPermissions
+  /** The replication ID of its master. */
+  readonly history: string | undefined
+  /** Whether the application's WATCH stands on it. */
+  readonly isWatching: boolean
 }
 
 /**
@@ -17,13 +28,8 @@ export class OldConnections {
   #current: Identity | undefined
   readonly #lost = new Map<Identity, PopEvidence | undefined>()
 
-  /** `history` is the replication ID of the new connection's master. After `onBusy`, this has to be called again. */
-  opened(
-    { wire, marker, connector, session }: ConnectionParts,
-    history: string | undefined,
-    onBusy: (error: Error) => void,
-  ): void {
-    const { permissions } = connector
+  /** After `onBusy`, this has to be called again. */
+  opened({ wire, marker, permissions, history, isWatching }: NewConnection, onBusy: (error: Error) => void): void {
     this.#current = undefined
     if (!permissions.allows('client|info')) return
     const lost = [...this.#lost]
@@ -38,7 +44,7 @@ export class OldConnections {
         })
       }
       // Only the history shows that the ID is one of this server. The transaction would end the application's WATCH.
-      if (history !== undefined && pop?.history === history && !session.isWatchedOnServer)
+      if (history !== undefined && pop?.history === history && !isWatching)
         pop.unblock(wire, id, marker, (refusal) => {
           busy = refusal
         })
