@@ -118,7 +118,7 @@ export const FAULTS: readonly Fault[] = [
     changes: [
       {
         file: 'cache/client-cache.js',
-        replace: "this.#invalidate(Array.isArray(keys) ? keys : null, 'invalidatedAt');",
+        replace: 'this.#invalidate(Array.isArray(keys) ? keys : null);',
         by: '',
       },
     ],
@@ -130,8 +130,9 @@ export const FAULTS: readonly Fault[] = [
     changes: [
       {
         file: 'cache/client-cache.js',
-        replace: 'this.#invalidate((0, role_js_1.changedKeysOf)(command, role), event);',
-        by: ';',
+        replace:
+          "this.#invalidate((0, role_js_1.changedKeysOf)(command, role));\n        else if (role === 'barrier' ||",
+        by: "; else if (role === 'barrier' ||",
       },
     ],
   },
