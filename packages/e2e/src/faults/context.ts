@@ -1,7 +1,7 @@
 import type { LocalCluster } from '../clusters/local/cluster.js'
 import type { ClientPlace } from '../clusters/network.js'
-import type { WorkloadProcess } from '../processes/workload-process.js'
-import type { FaultKind, Load } from './fault.js'
+import type { ClientExit, WorkloadProcess } from '../processes/workload-process.js'
+import type { FaultKind, FaultOf, Load } from './fault.js'
 import type { LyingSentinel } from './lying-sentinel.js'
 import type { Passwords } from './passwords.js'
 
@@ -23,6 +23,8 @@ export interface FaultRecord {
   readonly scriptMs?: number
   /** The address of the node that a `switchover()` has made master. */
   readonly promoted?: string
+  /** How the process of a `visit` ended. */
+  readonly exit?: ClientExit
   readonly detail?: string
 }
 
@@ -54,7 +56,9 @@ export interface ClientFaultContext extends FaultContext {
   readonly passwords: Passwords
   /** The proxy that the client uses as `sentinel-0`, if the schedule has a `lie`. */
   readonly liar: LyingSentinel | undefined
+  /** Absent where no second process can run. */
+  readonly visitors?: { run(visit: FaultOf<'visit'>, over: AbortSignal): Promise<FaultEffect> }
 }
 
 /** The servers that a fault hit. A fault that had to wait for its target also has the time of its injection. */
-export type FaultEffect = Pick<FaultRecord, 'on' | 'link' | 'promoted' | 'detail'> & { readonly at?: number }
+export type FaultEffect = Pick<FaultRecord, 'on' | 'link' | 'promoted' | 'exit' | 'detail'> & { readonly at?: number }

@@ -1,4 +1,5 @@
 import type { Activity } from '../clusters/activity.js'
+import type { WorkerName } from '../recording/format.js'
 
 /** A sentinel by its number, from 0 up. */
 export type SentinelName = `sentinel-${number}`
@@ -25,6 +26,11 @@ export const FAILOVER_STEPS = [
   '+slave-reconf-sent',
   '+failover-end',
 ] as const
+
+/** The methods with which a program stops its clients. */
+export const STOPS = ['close', 'quit', 'disconnect'] as const
+
+export type Stop = (typeof STOPS)[number]
 
 /** The faults that hit the server scripts and no server. */
 export const SCRIPT_FAULTS: readonly FaultKind[] = ['kill-scripts', 'freeze-scripts', 'delay-hook', 'repeat-hook']
@@ -66,6 +72,17 @@ export type Fault =
   | { readonly kind: 'slow-script'; readonly forMs: number }
   /** The client issues this many writes in one tick. */
   | { readonly kind: 'batch'; readonly writes: number; readonly as: 'commands' | 'pipeline' | 'transaction' }
+  /**
+   * Another process starts on the client's machine, and runs these workers in a database of its own. At the end, it begins a
+   * round of calls, and stops its clients `lagMs` later without waiting for them.
+   */
+  | {
+      readonly kind: 'visit'
+      readonly workers: readonly WorkerName[]
+      readonly forMs: number
+      readonly stop: Stop
+      readonly lagMs: number
+    }
   /** Ends the faults so far, and stops the schedule's clock until the cluster is healthy and all replicas are in sync. */
   | { readonly kind: 'settle' }
   /** Ends the faults so far, and stops the clock until the activity is in progress. `target` restarts, except for a snapshot. */
@@ -123,7 +140,7 @@ export type FaultOf<Kind extends FaultKind> = Extract<Fault, { kind: Kind }>
 /** What is done to the cluster alone, so that it can be done under any client; freezing the client's process is part of it. */
 export type ClusterFault = Exclude<
   Fault,
-  Load | { kind: 'switchover' | 'block' | 'forget-master' | 'lie' | 'settle' | 'begin' }
+  Load | { kind: 'switchover' | 'block' | 'forget-master' | 'lie' | 'settle' | 'begin' | 'visit' }
 >
 
 /** Work that the client's process does on top of its steady traffic. */
@@ -184,6 +201,8 @@ export const describeFault = (fault: Fault): string => {
       return `the client writes behind a script that runs for ${fault.forMs} ms`
     case 'batch':
       return `the client issues ${fault.writes} writes in one tick (${fault.as})`
+    case 'visit':
+      return `another process runs ${fault.workers.join(', ')} for ${fault.forMs} ms, and stops with ${fault.stop}()`
     case 'settle':
       return 'wait until the cluster has settled'
     case 'begin':
@@ -228,6 +247,7 @@ const LEAVES_CLUSTER_ALONE: readonly FaultKind[] = [
   'busy',
   'slow-script',
   'batch',
+  'visit',
   'rotate-password',
   // The guarantees for one fault have to hold during every activity.
   'begin',

@@ -90,6 +90,8 @@ const act = async (context: ClientFaultContext, fault: Fault): Promise<FaultEffe
     case 'batch':
       context.client.send({ type: 'load', load: fault })
       return { on: ['client'], ...(fault.kind === 'slow-script' && { scriptMs: fault.forMs }) }
+    case 'visit':
+      return context.visitors?.run(fault, context.over) ?? NO_TARGET
     case 'settle':
       return waitUntilInSync(context)
     case 'begin':

@@ -91,8 +91,8 @@ export class WorkloadProcess<Settings, Request> {
   }
 
   /** Ends the traffic and the process. It is no error here if the client does not close, because a check reports that. */
-  async stop(signal: AbortSignal): Promise<ClientExit> {
-    this.#child.writeLine({ type: 'stop' })
+  async stop(signal: AbortSignal, request?: Request): Promise<ClientExit> {
+    this.#child.writeLine(request ?? { type: 'stop' })
     await this.waitFor('closed', CLOSE_MS, 1, signal).catch(() => signal.throwIfAborted())
     return this.waitForExit()
   }

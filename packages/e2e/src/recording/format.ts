@@ -14,6 +14,7 @@ import type { ClientExit } from '../processes/workload-process.js'
  * | `history.jsonl` | a {@link HistoryLine} each | the client's own process |
  * | `events.jsonl` | an {@link EvidenceLine} each | the runner |
  * | `final.json` | {@link FinalContents} | the runner, once the cluster has healed |
+ * | `visitor-1.jsonl`, `visitor-1.json` | the history and the final contents of a `visit` | its process, and the runner |
  *
  * Times are milliseconds on the kernel's clock (`monotonicNow()`), which all processes of a machine share.
  */
@@ -119,9 +120,9 @@ export const DEFAULT_WORKERS = [
   'messages',
 ] as const
 
-export type WorkerName = (typeof DEFAULT_WORKERS)[number] | 'arrivals' | 'pcall'
+export type WorkerName = (typeof DEFAULT_WORKERS)[number] | 'arrivals' | 'pcall' | 'reader'
 
-export const WORKER_NAMES: readonly WorkerName[] = [...DEFAULT_WORKERS, 'arrivals', 'pcall']
+export const WORKER_NAMES: readonly WorkerName[] = [...DEFAULT_WORKERS, 'arrivals', 'pcall', 'reader']
 
 export interface TrafficSettings {
   readonly workers: readonly WorkerName[]

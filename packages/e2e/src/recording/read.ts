@@ -13,6 +13,8 @@ export interface Recording {
   readonly reports: readonly Exclude<HistoryLine, Call>[]
   readonly evidence: readonly EvidenceLine[]
   readonly final: FinalContents
+  /** The same for the process of each `visit`, by its name. */
+  readonly visitors?: ReadonlyMap<string, Recording>
 }
 
 /** A call that was answered without an error. */
@@ -33,14 +35,28 @@ const RUN = including({
 })
 const FINAL = including({ master: string, contents: including({}) })
 
-/** Reads the folder that a runner has left. */
-export const readRecording = async (folder: string): Promise<Recording> => {
-  const history = await readJsonLines<HistoryLine>(join(folder, 'history.jsonl'))
+const readProcess = async (historyFile: string, finalFile: string): Promise<Omit<Recording, 'run' | 'evidence'>> => {
+  const history = await readJsonLines<HistoryLine>(historyFile)
   return {
-    run: await readJson<Run>(join(folder, 'run.json'), RUN),
     calls: history.filter((line) => line.kind === 'call').sort((one, other) => one.id - other.id),
     reports: history.filter((line) => line.kind !== 'call'),
-    evidence: await readJsonLines<EvidenceLine>(join(folder, 'events.jsonl')),
-    final: await readJson<FinalContents>(join(folder, 'final.json'), FINAL),
+    final: await readJson<FinalContents>(finalFile, FINAL),
   }
+}
+
+/** Reads the folder that a runner has left. */
+export const readRecording = async (folder: string): Promise<Recording> => {
+  const run = await readJson<Run>(join(folder, 'run.json'), RUN)
+  const own = await readProcess(join(folder, 'history.jsonl'), join(folder, 'final.json'))
+  const evidence = await readJsonLines<EvidenceLine>(join(folder, 'events.jsonl'))
+  const visitors = new Map<string, Recording>()
+  for (const {
+    on: [name],
+    exit,
+  } of evidence.filter((line) => line.kind === 'played')) {
+    if (name === undefined || exit === undefined) continue
+    const visitor = await readProcess(join(folder, `${name}.jsonl`), join(folder, `${name}.json`))
+    visitors.set(name, { ...visitor, run, evidence: [...evidence.filter(({ kind }) => kind !== 'client-exit'), exit] })
+  }
+  return { ...own, run, evidence, visitors }
 }

@@ -55,16 +55,18 @@ const evidenceEntries = (evidence: readonly EvidenceLine[]): readonly Entry[] =>
   })
 }
 
-const clientEntries = (reports: Recording['reports']): readonly Entry[] =>
+const clientEntries = (reports: Recording['reports'], name: string): readonly Entry[] =>
   reports.flatMap((line): readonly Entry[] => {
     if (line.kind === 'message' || line.kind === 'slow-turn') return []
-    if (line.kind === 'topology') return [[line.at, `client: ${line.event} ${JSON.stringify(line.detail)}`]]
+    if (line.kind === 'topology') return [[line.at, `${name}: ${line.event} ${JSON.stringify(line.detail)}`]]
     if (line.kind === 'writes-lost') {
       const { at, atLeast, atMost, from, to, reason } = line
-      return [[at, `client: writes-lost ${atLeast} to ${atMost}, from ${from} to ${to}${reason ? ` (${reason})` : ''}`]]
+      return [
+        [at, `${name}: writes-lost ${atLeast} to ${atMost}, from ${from} to ${to}${reason ? ` (${reason})` : ''}`],
+      ]
     }
     const { kind, at, ...rest } = line
-    return [[at, `client: ${kind} ${JSON.stringify(rest)}`]]
+    return [[at, `${name}: ${kind} ${JSON.stringify(rest)}`]]
   })
 
 /** What one server acknowledged and is lost, as a span: there can be thousands. */
@@ -86,16 +88,18 @@ const windowEntries = (recording: Recording): readonly Entry[] =>
   )
 
 /** When each call was issued, and how it ended. */
-export const callEntries = ({ calls }: Recording): readonly Entry[] =>
-  calls.flatMap(({ id, traffic, key, issuedAt, settled }): readonly Entry[] => {
-    const issued: Entry = [issuedAt, `call ${id}: ${traffic} ${key}`]
+export const callEntries = ({ calls, visitors }: Recording, prefix: string = ''): readonly Entry[] => [
+  ...[...(visitors ?? [])].flatMap(([name, visitor]) => callEntries(visitor, `${name}: `)),
+  ...calls.flatMap(({ id, traffic, key, issuedAt, settled }): readonly Entry[] => {
+    const issued: Entry = [issuedAt, `${prefix}call ${id}: ${traffic} ${key}`]
     if (!('at' in settled)) return [issued]
     const result =
       settled.how === 'rejected'
         ? `${settled.code}, ${settled.outcome}: ${settled.message}`
         : JSON.stringify(settled.answer)
-    return [issued, [settled.at, `call ${id}: ${settled.how}, ${result}`]]
-  })
+    return [issued, [settled.at, `${prefix}call ${id}: ${settled.how}, ${result}`]]
+  }),
+]
 
 /** A played schedule as lines to read: seconds since its first command, and what happened. */
 export const timeline = (recording: Recording, more: readonly Entry[] = []): readonly string[] => {
@@ -113,7 +117,8 @@ export const timeline = (recording: Recording, more: readonly Entry[] = []): rea
   const first = calls[0]?.issuedAt ?? 0
   return [
     ...evidenceEntries(evidence),
-    ...clientEntries(reports),
+    ...clientEntries(reports, 'client'),
+    ...[...(recording.visitors ?? [])].flatMap(([name, visitor]) => clientEntries(visitor.reports, name)),
     ...lossEntries(missingWrites(recording)),
     ...windowEntries(recording),
     ...more,

@@ -6,6 +6,7 @@ import { activitiesAtFaults } from './activities.js'
 import { order, ownWrites, repeated, whole, wrongClaims } from './consistency.js'
 import { diagnose } from './diagnosis/diagnose.js'
 import { judgeDurable } from './durable/durable.js'
+import { withVisitors } from './durable/visitors.js'
 import { falseSuccesses } from './loss-rules/false-success.js'
 import { isLatePop } from './loss-rules/late-pops.js'
 import { isolationsIn, lostMsIn } from './loss-rules/lease.js'
@@ -66,7 +67,8 @@ export const judge = (recording: Recording): ScheduleVerdict => {
     healthy: healthy(recording),
     ...(cluster?.hooks && { leftPaused: leftPaused(recording), secondMaster: secondMaster(recording) }),
   }
-  const broken = Object.entries(violations).filter(([, lines]) => lines.length > 0)
+  const all = durability ? withVisitors(violations, recording, durability) : violations
+  const broken = Object.entries(all).filter(([, lines]) => lines.length > 0)
   const canJudge = cluster !== undefined || missing.length === 0
   const used = windows.filter((window) => missing.some((call) => isWithin(recording, call, window)))
   const reports = lossReportsIn(recording)

@@ -24,15 +24,23 @@ export const settled: Rule = ({ calls, reports }: Recording) => {
 export const unhandled: Rule = ({ reports }) =>
   reports.flatMap((report) => (report.kind === 'unhandled' ? [`unhandled: ${report.message}`] : []))
 
-/** After `close()` nothing is left open, and the process ends by itself. */
-export const ending: Rule = ({ reports, evidence }) => {
+/** The process ends by itself once its clients have stopped. */
+export const exits: Rule = ({ reports, evidence }) => {
   const closed = reports.find((report) => report.kind === 'closed')
   const exit = evidence.find((line) => line.kind === 'client-exit')
   if (closed === undefined || exit === undefined) return ['the client was never closed']
   return [
-    ...closed.resources.map((name) => `left open by close(): ${name}`),
-    ...closed.listeners.map((name) => `listener not removed by close(): ${name}`),
     ...(exit.by === 'player' ? ['the process did not exit after close()'] : []),
     ...(exit.by === 'itself' && exit.code !== 0 ? [`the process exited with code ${exit.code}`] : []),
+  ]
+}
+
+/** After `close()` nothing is left open, and the process ends by itself. */
+export const ending: Rule = (recording) => {
+  const { resources = [], listeners = [] } = recording.reports.find((report) => report.kind === 'closed') ?? {}
+  return [
+    ...resources.map((name) => `left open by close(): ${name}`),
+    ...listeners.map((name) => `listener not removed by close(): ${name}`),
+    ...exits(recording),
   ]
 }

@@ -23,6 +23,8 @@ export type RuleId =
   | 'wrongReplies'
   | 'staleReads'
   | 'executedOrder'
+  | 'replacedMaster'
+  | 'stalledMasters'
   | 'losses'
   | 'falseSuccesses'
   | 'unreported'

@@ -10,6 +10,7 @@ import { drawPlan, drawPlanWithHooks } from './plan/draw.js'
 import { beyondSimulation, drawSimulatedPlan } from './plan/draw-simulated.js'
 import { withDurability } from './plan/durable.js'
 import type { Plan } from './plan/plan.js'
+import { withPrograms } from './plan/programs.js'
 import { readPlan } from './plan/read-plan.js'
 import { withSlowData } from './plan/slow-data.js'
 import { Progress } from './progress.js'
@@ -28,6 +29,7 @@ const plansOf = async ({ choice, simulation }: ExploreOptions): Promise<readonly
       }
       const name = `seed-${seed}${simulation ? '-simulated' : ''}${hasHooks ? '-hooks' : ''}${hasDefaultOptions ? '-default' : ''}${durable ? `-durable-${durable}` : ''}`
       const plan = durable ? withDurability(drawn, durable) : drawn
+      if (simulation && durable) return [name, withPrograms(plan)]
       return hasSlowData ? [`${name}-slow-data`, withSlowData(plan)] : [name, plan]
     })
   }

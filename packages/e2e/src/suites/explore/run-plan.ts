@@ -22,8 +22,10 @@ import { EvidenceLog, saveServerLogs } from '../../recording/evidence-log.js'
 import { readContents } from '../../recording/final-contents.js'
 import type { Run } from '../../recording/format.js'
 import { sampleNodes } from '../../recording/sampler.js'
+import type { WorkloadSettings } from '../../workloads/mixed/protocol.js'
 import type { Plan, Step } from './plan/plan.js'
 import type { MixedProcess, Runtime } from './runtime.js'
+import { Visitors } from './visitors.js'
 
 type Round = Pick<Plan, 'steps' | 'lastsMs'>
 
@@ -55,9 +57,11 @@ const openClient = async (
   cluster: LocalCluster,
   folder: string,
   runtime: Runtime,
+  signal: AbortSignal,
 ): Promise<
   Pick<ClientFaultContext, 'place' | 'passwords' | 'liar'> & {
     readonly client: MixedProcess
+    readonly visitors: Visitors
   }
 > => {
   const has = (matches: (fault: Plan['steps'][number]['fault']) => boolean): boolean =>
@@ -74,11 +78,9 @@ const openClient = async (
     REDIS_USERNAME: USER,
     REDIS_PASSWORD_FILE: passwords.file,
   }
-  const client = runtime.startClient(
-    { history: join(folder, 'history.jsonl'), options: plan.client, traffic: plan.traffic },
-    env,
-  )
-  return { client, place, passwords, liar }
+  const start = (settings: WorkloadSettings): MixedProcess => runtime.startClient(settings, env)
+  const client = start({ history: join(folder, 'history.jsonl'), options: plan.client, traffic: plan.traffic })
+  return { client, visitors: new Visitors(start, plan.client, folder, signal), place, passwords, liar }
 }
 
 /** The first writes are acknowledged long before; a machine that is busy with other schedules takes its time. */
@@ -161,7 +163,7 @@ export const runPlan = async (plan: Plan, folder: string, signal: AbortSignal, r
   const sampling = sampleNodes(cluster, (sample) => evidence.add(sample), ended.signal, samplerPace, slowData)
   const hasScripts = plan.cluster.hooks && runtime.runsScripts
   const watching = hasScripts && watchPauses(cluster, (report) => evidence.add(report), ended.signal)
-  const { client, liar, ...rest } = await openClient(plan, cluster, folder, runtime)
+  const { client, liar, ...rest } = await openClient(plan, cluster, folder, runtime, signal)
   try {
     client.send({ type: 'start' })
     await client.waitFor('started', START_MS, 1, signal)
@@ -185,6 +187,7 @@ export const runPlan = async (plan: Plan, folder: string, signal: AbortSignal, r
     await sleep(AFTERMATH_MS, undefined, { signal })
     evidence.add(await client.stop(signal))
     await write('final.json', await readContents(cluster))
+    for (const [name, db] of rest.visitors.databases) await write(`${name}.json`, await readContents(cluster, { db }))
   } finally {
     ended.abort()
     client.kill()

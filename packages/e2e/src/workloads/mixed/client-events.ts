@@ -76,12 +76,13 @@ export const reportLosses = (write: Write): (() => void) => {
   return () => void unsubscribe(WRITES_LOST, listener)
 }
 
-/** Writes down what the client leaves to nobody, which would have ended another program. */
-export const reportUnhandled = (write: Write): void => {
+/** Writes down what the client leaves to nobody, which would have ended another program. The returned function ends that. */
+export const reportUnhandled = (write: Write): (() => void) => {
   const report = (error: unknown) => {
     const message = error instanceof Error ? (error.stack ?? error.message) : String(error)
     write({ kind: 'unhandled', at: monotonicNow(), message })
   }
   process.on('unhandledRejection', report)
   process.on('uncaughtException', report)
+  return () => void process.off('unhandledRejection', report).off('uncaughtException', report)
 }

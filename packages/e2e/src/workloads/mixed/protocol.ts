@@ -1,4 +1,5 @@
 import type { FaultRequest } from '../../faults/context.js'
+import type { Stop } from '../../faults/fault.js'
 import type { ClientOptions, TrafficSettings } from '../../recording/format.js'
 
 /** The module that runs this workload in a `WorkloadProcess`. */
@@ -9,6 +10,7 @@ export interface WorkloadSettings {
   /** The file that the process writes its history to. */
   readonly history: string
   readonly options: ClientOptions
+  readonly db?: number
   readonly traffic?: TrafficSettings | undefined
 }
 
@@ -17,4 +19,5 @@ export type WorkloadRequest =
   | { readonly type: 'start' }
   | { readonly type: 'rush'; readonly ms: number }
   | FaultRequest
-  | { readonly type: 'stop' }
+  /** With `abruptly`, it calls that method at once, and does not wait for its calls first. */
+  | { readonly type: 'stop'; readonly abruptly?: Stop }

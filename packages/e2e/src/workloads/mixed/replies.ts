@@ -12,15 +12,13 @@ interface DataHandler {
   shiftCommand(this: DataHandler, reply: unknown): { readonly command: SentCommand } | null
 }
 
-/**
- * Reports each command of this process when it is matched with its reply, with the `host:port` of that connection. The
- * time at which a promise resolves does not identify the server, because the client can withhold a reply while it reads
- * other sockets. An exactly-once write that is recovered after a reconnection counts for the server that confirmed it.
- * The returned function ends the reports.
- */
-export const watchReplies = (onReply: (command: SentCommand, server: string) => void): (() => void) => {
-  const handlers = (requireFromClient('ioredis/built/DataHandler.js') as { default: { prototype: DataHandler } })
-    .default.prototype
+type ReplyListener = (command: SentCommand, server: string) => void
+
+/** Simulated processes share ioredis, but each has its own `process.env`. */
+const listeners = new WeakMap<NodeJS.ProcessEnv, Set<ReplyListener>>()
+const patched = new WeakSet<DataHandler>()
+
+const patch = (handlers: DataHandler): void => {
   const { shiftCommand } = handlers
   // A socket that has been closed may no longer know its peer.
   const servers = new WeakMap<DataHandler, string>()
@@ -31,10 +29,23 @@ export const watchReplies = (onReply: (command: SentCommand, server: string) => 
       servers.set(this, server)
     }
     const item = shiftCommand.call(this, reply)
-    if (item) onReply(item.command, server)
+    if (item) for (const listener of listeners.get(process.env) ?? []) listener(item.command, server)
     return item
   }
-  return () => {
-    handlers.shiftCommand = shiftCommand
-  }
+  patched.add(handlers)
+}
+
+/**
+ * Reports each command of this process when it is matched with its reply, with the `host:port` of that connection. The
+ * time at which a promise resolves does not identify the server, because the client can withhold a reply while it reads
+ * other sockets. An exactly-once write that is recovered after a reconnection counts for the server that confirmed it.
+ * The returned function ends the reports.
+ */
+export const watchReplies = (onReply: ReplyListener): (() => void) => {
+  const handlers = (requireFromClient('ioredis/built/DataHandler.js') as { default: { prototype: DataHandler } })
+    .default.prototype
+  if (!patched.has(handlers)) patch(handlers)
+  const own = listeners.get(process.env) ?? new Set()
+  listeners.set(process.env, own.add(onReply))
+  return () => void own.delete(onReply)
 }

@@ -13,11 +13,11 @@ export const serveWorkload = (
   const history = new HistoryFile(settings.history)
   const write = history.write.bind(history)
   let workload: MixedWorkload | undefined
-  reportUnhandled(write)
+  const endUnhandled = reportUnhandled(write)
   return async (request) => {
     switch (request.type) {
       case 'start':
-        workload = new MixedWorkload(settings.options, write, settings.traffic)
+        workload = new MixedWorkload(settings, write)
         await workload.started()
         return reportStatus('started')
       case 'rush':
@@ -30,7 +30,9 @@ export const serveWorkload = (
         await workload?.switchover(request)
         return reportStatus('switched')
       case 'stop':
-        await workload?.close()
+        await workload?.close(request.abruptly)
+        // Simulated processes share these listeners, so the one that stays would take them for a leak.
+        if (request.abruptly) endUnhandled()
         history.close()
         return reportStatus('closed')
       default:

@@ -4,22 +4,15 @@ import { clientLibrary } from '../../base/client-library.js'
 import { monotonicNow } from '../../base/clock.js'
 import { messageOf } from '../../base/errors.js'
 import { Pace } from '../../base/pace.js'
-import type { Load } from '../../faults/fault.js'
+import type { Load, Stop } from '../../faults/fault.js'
 import { durabilityOf } from '../../recording/client-options.js'
-import {
-  type ClientOptions,
-  DEFAULT_WORKERS,
-  type Durability,
-  type HistoryLine,
-  type Traffic,
-  type TrafficSettings,
-} from '../../recording/format.js'
+import { DEFAULT_WORKERS, type Durability, type HistoryLine, type Traffic } from '../../recording/format.js'
 import { reportGaps, reportLosses, reportTopology } from './client-events.js'
 import type { SwitchmasterWorkerContext } from './context.js'
 import { LastMessage } from './last-message.js'
 import { openResources, watchListeners } from './leaks.js'
 import { Ledger } from './ledger.js'
-import type { WorkloadRequest } from './protocol.js'
+import type { WorkloadRequest, WorkloadSettings } from './protocol.js'
 import { watchForStalls } from './stalls.js'
 import { runLoad } from './workers/load.js'
 import { runWorkers, WORKERS } from './workers/run.js'
@@ -53,7 +46,7 @@ export class MixedWorkload {
   readonly #lastMessage = new LastMessage()
   #hasHeard = false
 
-  constructor(drawn: ClientOptions, record: (line: HistoryLine) => void, traffic?: TrafficSettings) {
+  constructor({ options: drawn, db, traffic }: WorkloadSettings, record: (line: HistoryLine) => void) {
     const write = (line: HistoryLine): void => {
       this.#lastMessage.observe(line)
       record(line)
@@ -62,7 +55,7 @@ export class MixedWorkload {
     const groups = (traffic?.workers ?? DEFAULT_WORKERS).map((name) => WORKERS[name])
     this.#expected = groups.flatMap((group) => group.traffic)
     this.pace = new Pace(traffic?.calmRestMs)
-    const options = { ...drawn, failover: { ...drawn.failover, ...REPORTING } }
+    const options = { ...drawn, ...(db && { db }), failover: { ...drawn.failover, ...REPORTING } }
     this.#write = write
     this.#durability = durabilityOf(drawn) ?? { replicas: 1, timeoutMs: 500 }
     this.#ledger = new Ledger(write)
@@ -87,9 +80,10 @@ export class MixedWorkload {
     )
   }
 
-  /** Resolves when every kind of traffic has been acknowledged once. */
+  /** Resolves when every kind of traffic has been acknowledged once, or the traffic has ended. */
   async started(): Promise<void> {
-    while (!this.#expected.every((kind) => this.#ledger.acknowledged.has(kind))) await sleep(LOOK_MS)
+    const isRunning = (): boolean => this.#expected.every((kind) => this.#ledger.acknowledged.has(kind))
+    while (!isRunning() && !this.#stop.signal.aborted) await sleep(LOOK_MS)
   }
 
   load(load: Load): void {
@@ -112,16 +106,16 @@ export class MixedWorkload {
   }
 
   /** Ends the traffic, closes every client, and writes down what is left of them. */
-  async close(): Promise<void> {
+  async close(abruptly?: Stop): Promise<void> {
     this.#stop.abort()
     this.pace.rush(Infinity)
-    await Promise.all(this.#switchovers)
-    const deadline = monotonicNow() + SETTLE_MS
-    await Promise.race([Promise.all([this.#traffic, ...this.#loads]), sleep(SETTLE_MS, undefined, { ref: false })])
-    while (this.#lastMessage.isOutstanding && monotonicNow() < deadline) await sleep(LOOK_MS)
+    if (!abruptly) await this.#drain()
     const issuedAt = monotonicNow()
-    const clients = [this.#pool, ...this.#others, this.#redis]
-    await Promise.all(clients.map((client) => client.close()))
+    // QUIT can reject like any command.
+    const stop = async (redis: Redis): Promise<unknown> =>
+      abruptly === 'quit' ? redis.quit().catch(() => {}) : redis[abruptly ?? 'close']()
+    await Promise.all([this.#pool.close(), ...[...this.#others, this.#redis].map(stop)])
+    if (abruptly) await this.#drain()
     const at = monotonicNow()
     // A report that close() has flushed is published in a later tick.
     await nextTurn()
@@ -129,6 +123,13 @@ export class MixedWorkload {
     await sleep(FREE_MS)
     this.#ledger.close()
     this.#write({ kind: 'closed', issuedAt, at, resources: openResources(), listeners: this.#leftListeners() })
+  }
+
+  async #drain(): Promise<void> {
+    await Promise.all(this.#switchovers)
+    const deadline = monotonicNow() + SETTLE_MS
+    await Promise.race([Promise.all([this.#traffic, ...this.#loads]), sleep(SETTLE_MS, undefined, { ref: false })])
+    while (this.#lastMessage.isOutstanding && monotonicNow() < deadline) await sleep(LOOK_MS)
   }
 
   #context(): SwitchmasterWorkerContext {

@@ -8,6 +8,7 @@ import { unreported } from '../loss-rules/reported.js'
 import { heardIn } from '../messages.js'
 import type { DurableFigures, Violations } from '../verdict.js'
 import { hasOneFaultAtATime, recoveredAt, servedThroughPartition } from './conditions.js'
+import { replacedDuring, replacedMaster, stalledMasters } from './masters.js'
 import { staleReads, wrongReplies } from './replies.js'
 
 type Rejected = Call & { readonly settled: Extract<Settlement, { how: 'rejected' }> }
@@ -36,6 +37,10 @@ const isInterruptedWait = (recording: Recording, { traffic, issuedAt, settled }:
   settled.message.includes('served while it waited') &&
   outagesIn(recording).some((outage) => isDuring(outage, issuedAt, settled.at))
 
+/** A script that was unanswered on two masters in succession is not sent to a third. */
+const hasStalledTwice = (recording: Recording, call: Rejected): boolean =>
+  call.traffic === 'eval' && call.settled.message.includes('stopped replying') && replacedDuring(recording, call) >= 2
+
 /** A call may end uncertain, or at its limit, only if it waited for as long as it could and the cluster had not recovered. */
 const givenUp = (recording: Recording, rejected: readonly Rejected[], { timeoutMs }: Durability): readonly string[] => {
   const recovered = recoveredAt(recording)
@@ -45,7 +50,8 @@ const givenUp = (recording: Recording, rejected: readonly Rejected[], { timeoutM
     const limit = issuedAt + timeoutMs - TIMER_ROUNDING_MS
     const hasWaited = settled.at >= Math.min(limit, closedAt)
     if (settled.outcome === 'executed' || !(hasWaited || isUncertainWrite(call))) return []
-    if (hasWaited ? recovered > limit : isInterruptedWait(recording, call)) return []
+    if (hasWaited ? recovered > limit : isInterruptedWait(recording, call) || hasStalledTwice(recording, call))
+      return []
     const what = settled.outcome === 'unknown' ? 'uncertain' : 'timed out'
     const why = hasWaited
       ? `although the cluster had recovered after ${Math.round(recovered - issuedAt)} ms`
@@ -83,6 +89,8 @@ export const judgeDurable = (
       givenUp: givenUp(recording, rejected, durability),
       wrongReplies: wrongReplies(recording),
       staleReads: mayLose ? [] : staleReads(recording),
+      replacedMaster: replacedMaster(recording),
+      stalledMasters: stalledMasters(recording),
       executedOrder: executed.length > 0 ? order(inOrder) : [],
     },
     unmet: isUnmet ? ["durable writes with isolation 'serve' in a partition"] : [],

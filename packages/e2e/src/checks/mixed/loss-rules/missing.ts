@@ -3,7 +3,7 @@ import { type Acknowledged, isAcknowledged, type Recording } from '../../../reco
 import { countElements, executionsIn } from '../executions.js'
 
 /** The element that a pop has returned, if any. */
-const poppedBy = ({ traffic, settled }: Call): string | undefined => {
+export const poppedBy = ({ traffic, settled }: Call): string | undefined => {
   if (settled.how !== 'acknowledged' || settled.answer === null) return undefined
   if (traffic === 'blpop') return (settled.answer as readonly string[])[1]
   return traffic === 'brpoplpush' ? String(settled.answer) : undefined

@@ -19,6 +19,7 @@ const HARMLESS: readonly FaultKind[] = [
   'switchover',
   'settle',
   'begin',
+  'visit',
   'rotate-password',
   ...SCRIPT_FAULTS,
 ]

@@ -106,6 +106,25 @@ const replaceInputAndOutput = (): void => {
     replace(fs.promises, { [name]: async (_, ...args) => Reflect.apply(fs[`${name}Sync`], fs, args) })
 }
 
+/** A process hears only what it has published itself. */
+const replaceDiagnostics = (): void => {
+  const filters = new WeakMap<ChannelListener, ChannelListener>()
+  replace(diagnostics, {
+    subscribe: (current, name: string, listener: ChannelListener) => {
+      const filter: ChannelListener =
+        filters.get(listener) ?? ((...args) => void (SimulatedProcess.current === current && listener(...args)))
+      filters.set(listener, filter)
+      diagnostics.channel(name).subscribe(filter)
+      current.world.cleanups.push(() => {
+        diagnostics.channel(name).unsubscribe(filter)
+        filters.delete(listener)
+      })
+    },
+    unsubscribe: (_, name: string, listener: ChannelListener) =>
+      diagnostics.channel(name).unsubscribe(filters.get(listener) ?? listener),
+  })
+}
+
 let isInstalled = false
 
 /** Gives simulated processes their own time, random numbers, sockets, environment and client. It cannot be undone. */
@@ -118,11 +137,6 @@ export const installGlobals = (): void => {
   replaceValue(process, 'env', ({ env }) => env)
   replace(process, { getActiveResourcesInfo: ({ resources }) => [...resources.values()] })
   replace(moduleLoader, { require: (current, file: string) => current.require(file) })
-  replace(diagnostics, {
-    subscribe: ({ world }, name: string, listener: ChannelListener) => {
-      diagnostics.channel(name).subscribe(listener)
-      world.cleanups.push(() => diagnostics.unsubscribe(name, listener))
-    },
-  })
+  replaceDiagnostics()
   syncBuiltinESMExports()
 }

@@ -30,9 +30,12 @@ const withTriggers = (random: Random, steps: readonly Step[]): readonly Step[] =
   })
 }
 
+/** Only durable plans get a reader. */
+const DRAWN_WORKERS = WORKER_NAMES.filter((name) => name !== 'reader')
+
 /** One kind of traffic can hide the faults of another, so each schedule has only a few kinds. */
 const drawTraffic = (random: Random): TrafficSettings => ({
-  workers: [...new Set(Array.from({ length: random.between(2, 4) }, () => random.pick(WORKER_NAMES)))],
+  workers: [...new Set(Array.from({ length: random.between(2, 4) }, () => random.pick(DRAWN_WORKERS)))],
   calmRestMs: random.pick([100, 300, 700]),
 })
 

@@ -22,6 +22,7 @@ import {
   type FaultKind,
   type FaultOf,
   needsHooks,
+  STOPS,
   stopsClock,
 } from '../../../faults/fault.js'
 import { TRIGGER_EVENTS, type Trigger } from '../../../faults/triggers.js'
@@ -33,6 +34,12 @@ import type { Plan, Step } from './plan.js'
 const LONGEST_PLAN_MS = 240_000
 /** The client's journal has to hold every write of a schedule. */
 const LARGEST_BATCH = 300_000
+
+/** Each visitor takes one of the 16 databases. */
+const MAX_VISITS = 15
+
+/** The databases share their channels, and a pool has no method but `close()` to stop it. */
+const VISITING_WORKERS = WORKER_NAMES.filter((name) => name !== 'messages' && name !== 'watch')
 
 const milliseconds = (max: number): Schema =>
   matching(
@@ -67,6 +74,7 @@ const faultIn = (cluster: ClusterSettings): Schema => {
     busy: { turnsMs: arrayOf(milliseconds(LONGEST_PLAN_MS)) },
     'slow-script': { forMs: milliseconds(LONGEST_PLAN_MS) },
     batch: { writes: integer(1, LARGEST_BATCH), as: oneOf('commands', 'pipeline', 'transaction') },
+    visit: { workers: arrayOf(oneOf(...VISITING_WORKERS)), forMs, stop: oneOf(...STOPS), lagMs: milliseconds(1000) },
     settle: {},
     begin: { activity: oneOf(...ACTIVITIES), target: oneOf(...replicas) },
     cut: {
@@ -138,6 +146,9 @@ const contradictions = ({ steps, lastsMs, client, cluster }: Plan): readonly str
     ...(fault.kind === 'begin' && !cluster.slowData
       ? [`steps[${index}].fault would be over at once: set cluster.slowData`]
       : []),
+    ...(fault.kind === 'visit' && !client.durable
+      ? [`steps[${index}].fault is checked only for durable clients: set client.durable`]
+      : []),
     ...(client.durable && !cluster.persists && fault.kind === 'kill' && !/^(sentinel|leader)/.test(fault.target)
       ? [`steps[${index}].fault restarts a data node empty, which no durable write survives: set cluster.persists`]
       : []),
@@ -151,7 +162,9 @@ export const checkPlan = (value: unknown, where: string): Plan => {
   const ofDisk = cluster.slowDisk && !cluster.persists ? ['cluster.slowDisk has no effect: set cluster.persists'] : []
   const ofData = cluster.slowData && !cluster.persists ? ['cluster.slowData needs an AOF: set cluster.persists'] : []
   const ofTraffic = plan.traffic?.workers.length === 0 ? ['traffic.workers is empty, so nothing would be checked'] : []
-  return validate<Plan>(plan, () => [...ofDisk, ...ofData, ...ofTraffic, ...contradictions(plan)], where)
+  const visits = plan.steps.filter(({ fault }) => fault.kind === 'visit').length
+  const ofVisits = visits > MAX_VISITS ? [`steps has ${visits} visits: keep at most ${MAX_VISITS}`] : []
+  return validate<Plan>(plan, () => [...ofDisk, ...ofData, ...ofTraffic, ...ofVisits, ...contradictions(plan)], where)
 }
 
 /** Reads a plan file, which a user may have edited. */

@@ -4,7 +4,7 @@ import type { SwitchmasterWorkerContext, Worker, WorkerContext } from '../contex
 import { arrivals, burst, durable, multi, pipeline, protectedScript, script, watch } from './lists.js'
 import { blpop, brpoplpush, producers } from './queues.js'
 import { messages, xadd, xreadgroup } from './streams.js'
-import { forgotten, incr, ownWrites, set } from './strings.js'
+import { forgotten, incr, ownWrites, reader, set } from './strings.js'
 
 interface WorkerGroup {
   readonly workers: readonly Worker<SwitchmasterWorkerContext>[]
@@ -28,6 +28,7 @@ export const WORKERS: Readonly<Record<WorkerName, WorkerGroup>> = {
   messages: { workers: [messages], traffic: ['publish'] },
   arrivals: { workers: [arrivals], traffic: ['burst'] },
   pcall: { workers: [protectedScript], traffic: ['eval'] },
+  reader: { workers: [reader], traffic: ['read'] },
 }
 
 /** Keeps these workers going until `stop`, and resolves when what was issued by then is settled. */

@@ -33,6 +33,16 @@ export const ownWrites: Worker = {
     },
 }
 
+/** GET on a connection that never writes, so that no waiting write holds it back. */
+export const reader: Worker = {
+  restMs: 20,
+  count: 1,
+  begin: ({ open, ledger }) => {
+    const redis = open()
+    return () => ledger.ask('read', 'unwritten', () => redis.get('unwritten'))
+  },
+}
+
 /** INCR and PUBLISH that nobody waits for. */
 export const forgotten: Worker = {
   restMs: 50,

@@ -37,4 +37,41 @@ export const SIMULATED_DEFECTS: readonly SimulatedDefect[] = [
       { file: 'once/sender.js', replace: 'isReadOnly = prefersReadOnly ||', by: 'isReadOnly =' },
     ],
   },
+  {
+    name: 'a slow script is sent to one master after another',
+    class: 'single',
+    flags: ['--durable', 'true'],
+    found: /the slow script \d+ stalled \d+ masters/,
+    changes: [{ file: 'delivery/delivery.js', replace: 'if (this.#hasStalled(departure))', by: 'if (false)' }],
+  },
+  {
+    name: 'a process that starts in a partition trusts a single replica',
+    class: 'isolated',
+    flags: ['--durable', 'true'],
+    found: /visitor-\d+: replaced master: \S+ answered (?!read)/,
+    changes: [
+      {
+        file: 'topology/master-watch.js',
+        replace: "=== 'serve' || this.#isMasterNew",
+        by: "=== 'serve' || this.#votes.shortage || this.#isMasterNew",
+      },
+      { file: 'replication/known-replicas.js', replace: 'before?.isGone === true', by: '(before?.isGone ?? true)' },
+    ],
+  },
+  {
+    name: 'a durable client goes on reading from a replaced master',
+    class: 'isolated',
+    flags: ['--durable', 'true'],
+    found: /replaced master: \S+ answered read/,
+    changes: [
+      { file: 'once/read-check.js', replace: 'this.#clearedUntil = parts.durable', by: 'this.#clearedUntil = false' },
+    ],
+  },
+  {
+    name: 'a worker that stops drops the job that its pop has taken',
+    class: 'single',
+    flags: ['--durable', 'true'],
+    found: /took job \d+, which was neither delivered nor reported/,
+    changes: [{ file: 'once/exactly-once.js', replace: 'this.#handOverTaken(entries);', by: ';' }],
+  },
 ]

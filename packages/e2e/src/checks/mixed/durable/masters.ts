@@ -1,0 +1,42 @@
+import type { Call } from '../../../recording/format.js'
+import { isAcknowledged, type Recording, type Rule } from '../../../recording/read.js'
+import { failoversIn } from '../loss-rules/failovers.js'
+import { ANNOUNCEMENT_MS } from '../loss-rules/limits.js'
+import { nodeAt } from '../notifications.js'
+
+/** Once a promotion has had the time to become known, the old master answers no new read or write, until it is promoted again. */
+export const replacedMaster: Rule = (recording) => {
+  if (recording.run.client.failover.isolation === 'serve') return []
+  const failovers = failoversIn(recording)
+  return failovers.flatMap(({ master, selectedAt, promoted, adoptedAt }) => {
+    if (promoted === undefined) return []
+    const from = Math.max(promoted.at + ANNOUNCEMENT_MS, adoptedAt)
+    const until = failovers.find((next) => next.candidate === master && next.selectedAt > selectedAt)?.selectedAt
+    return recording.calls
+      .filter(isAcknowledged)
+      .filter(
+        ({ traffic, issuedAt, settled }) =>
+          traffic !== 'publish' && issuedAt > from && settled.at < (until ?? Infinity),
+      )
+      .filter(({ settled }) => nodeAt(recording, settled.server) === master)
+      .map(
+        ({ traffic, id, issuedAt }) =>
+          `replaced master: ${master} answered ${traffic} ${id}, issued ${Math.round(issuedAt - promoted.at)} ms after the promotion`,
+      )
+  })
+}
+
+/** How many masters were replaced between the issue of a call and its end. */
+export const replacedDuring = (recording: Recording, { issuedAt, settled }: Call): number =>
+  failoversIn(recording).filter(
+    ({ promoted, selectedAt }) => promoted && issuedAt < selectedAt && !('at' in settled && settled.at < selectedAt),
+  ).length
+
+/** A slow script is sent again at most once, so it takes down at most two masters. */
+export const stalledMasters: Rule = (recording) =>
+  recording.calls
+    .filter(({ key }) => key === 'slow')
+    .flatMap((call) => {
+      const count = replacedDuring(recording, call)
+      return count > 2 ? [`the slow script ${call.id} stalled ${count} masters in turn`] : []
+    })
