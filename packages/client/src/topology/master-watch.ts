@@ -500,7 +500,11 @@ export class MasterWatch {
       this.#suspicions.heard(sentinel, { master: translate(event.master), doubt: 'down' })
     if (observation?.type === 'failover-started' && !this.isMasterSuspected)
       this.#suspicions.requested(sentinel, observation.master)
-    if (observation) this.#observe(observation, `${event.channel} from ${sentinel}`)
+    const cause = `${event.channel} from ${sentinel}`
+    // A leader goes on after -odown, and its failover must not pass for a requested one, whose old master still answers.
+    if (observation?.type === 'candidate-seen' && this.#suspicions.isDownFor(sentinel, observation.master))
+      this.#observe({ type: 'master-down', master: observation.master }, cause)
+    if (observation) this.#observe(observation, cause)
     // Only an answer shows whether a failover is coordinated.
     if (!observation || observation.type === 'failover-started') this.#sentinels.ask(this.name, sentinel)
   }

@@ -6,6 +6,7 @@ interface Suspicion {
   readonly master: Address
   /** Whether its failover was seen to begin on request, and it has not held the master down since. */
   readonly isRequested: boolean
+  readonly doubt: Doubt
   readonly until: number
 }
 
@@ -21,13 +22,14 @@ export class Suspicions {
   /** A sentinel has answered. `suspected` is `undefined` if it has nothing against its master. */
   heard(sentinel: string, suspected: { readonly master: Address; readonly doubt: Doubt } | undefined): void {
     const isRequested = suspected?.doubt === 'failing-over' && this.#bySentinel.get(sentinel)?.isRequested === true
-    if (suspected) this.#bySentinel.set(sentinel, { master: suspected.master, isRequested, until: UNLIMITED })
+    if (suspected) this.#bySentinel.set(sentinel, { ...suspected, isRequested, until: UNLIMITED })
     else this.#bySentinel.delete(sentinel)
   }
 
   /** A sentinel has begun a failover without a sign that the master is down. */
   requested(sentinel: string, master: Address): void {
-    if (!this.#bySentinel.has(sentinel)) this.#bySentinel.set(sentinel, { master, isRequested: true, until: UNLIMITED })
+    if (!this.#bySentinel.has(sentinel))
+      this.#bySentinel.set(sentinel, { master, doubt: 'failing-over', isRequested: true, until: UNLIMITED })
   }
 
   /** A sentinel that is no longer heard may still be leading its failover. */
@@ -49,6 +51,12 @@ export class Suspicions {
   isHeldBy(sentinel: string, master: Address | undefined, now: number): boolean {
     const suspicion = this.#bySentinel.get(sentinel)
     return suspicion?.isRequested === false && now < suspicion.until && sameAddress(suspicion.master, master)
+  }
+
+  /** Whether this sentinel itself gets no reply from the master. */
+  isDownFor(sentinel: string, master: Address): boolean {
+    const suspicion = this.#bySentinel.get(sentinel)
+    return suspicion?.doubt === 'down' && sameAddress(suspicion.master, master)
   }
 
   /** Whether a sentinel may be replacing a node other than these. */
