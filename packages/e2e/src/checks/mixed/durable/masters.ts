@@ -1,8 +1,12 @@
 import type { Call } from '../../../recording/format.js'
-import { isAcknowledged, type Recording, type Rule } from '../../../recording/read.js'
+import { type Acknowledged, isAcknowledged, type Recording, type Rule } from '../../../recording/read.js'
 import { failoversIn } from '../loss-rules/failovers.js'
 import { ANNOUNCEMENT_MS } from '../loss-rules/limits.js'
 import { nodeAt } from '../notifications.js'
+
+/** A wait that has timed out says only that nothing was delivered, and a message leaves nothing in the data. */
+const showsData = ({ traffic, value, settled }: Acknowledged): boolean =>
+  traffic === 'read' || (traffic !== 'publish' && (value !== '' || settled.answer !== null))
 
 /** Once a promotion has had the time to become known, the old master answers no new read or write, until it is promoted again. */
 export const replacedMaster: Rule = (recording) => {
@@ -14,10 +18,8 @@ export const replacedMaster: Rule = (recording) => {
     const until = failovers.find((next) => next.candidate === master && next.selectedAt > selectedAt)?.selectedAt
     return recording.calls
       .filter(isAcknowledged)
-      .filter(
-        ({ traffic, issuedAt, settled }) =>
-          traffic !== 'publish' && issuedAt > from && settled.at < (until ?? Infinity),
-      )
+      .filter(showsData)
+      .filter(({ issuedAt, settled }) => issuedAt > from && settled.at < (until ?? Infinity))
       .filter(({ settled }) => nodeAt(recording, settled.server) === master)
       .map(
         ({ traffic, id, issuedAt }) =>
