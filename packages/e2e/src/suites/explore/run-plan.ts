@@ -186,6 +186,9 @@ export const runPlan = async (plan: Plan, folder: string, signal: AbortSignal, r
     evidence.add(await waitForRecovery(cluster, signal))
     await sleep(AFTERMATH_MS, undefined, { signal })
     evidence.add(await client.stop(signal))
+    // A client that keeps sending such a script leaves a stalled master behind, whose data cannot be read yet.
+    if (plan.steps.some(({ fault }) => fault.kind === 'slow-script' && fault.forMs > plan.cluster.downAfterMs))
+      await waitForRecovery(cluster, signal)
     await write('final.json', await readContents(cluster))
     for (const [name, db] of rest.visitors.databases) await write(`${name}.json`, await readContents(cluster, { db }))
   } finally {
