@@ -28,6 +28,7 @@ import { Recorder } from './recorder.js'
 import { Rounds } from './rounds.js'
 import { membersFrom, Sender } from './sender.js'
 import { Stall } from './stall.js'
+import { SuspectCheck } from './suspect-check.js'
 import { isMulti, Transactions } from './transactions.js'
 import { reportPop } from './uncertain-pop.js'
 import { Wire } from './wire.js'
@@ -58,6 +59,7 @@ export class Channel {
   readonly #sender: Sender
   readonly #transactions: Transactions
   readonly #reads: ReadCheck
+  readonly #suspects: SuspectCheck
   /** `finishing` sends without waiting. From `ending` on, which follows QUIT and `disconnect()`, nothing more is written. */
   #phase: 'open' | 'finishing' | 'ending' | 'closed' = 'open'
   #stopPolling: (() => void) | undefined
@@ -80,6 +82,7 @@ export class Channel {
     this.wire = wire
     this.hazards = hazards
     this.#reads = new ReadCheck(client)
+    this.#suspects = new SuspectCheck(client)
     const obstacles = new Obstacles(clock, rounds, this.#reads)
     this.#parts = { ...client, backlog, wire, recorder, rounds, hazards, obstacles }
     this.#sender = new Sender(this.#parts, (transaction) => this.#transactions.rejected(transaction))
@@ -211,6 +214,7 @@ export class Channel {
     obstacles.measureLag(this.#sender.isBlocked ? undefined : backlog.cursor?.since)
     this.#overtake()
     if (this.#isFree) this.#reads.maintain(wire)
+    if (this.#isFree) this.#suspects.maintain(wire)
     if (rounds.isDue(backlog.isHeldByWrite) && this.#isFree) rounds.send()
     wire.flush()
     if (wire.owed > 0 || this.#direct?.isRunning) redis.expectData()
@@ -371,7 +375,7 @@ export class Channel {
       return false
     }
     if (this.#rejectIfOverdue(entry)) return true
-    if (this.#phase !== 'finishing' && !this.#reads.allows(entry)) return false
+    if (this.#phase !== 'finishing' && !(this.#reads.allows(entry) && this.#suspects.allows(entry))) return false
     if (entry.kind === 'member') return this.#transactions.step(entry)
     if (entry.state === 'in-doubt') return this.#stepDoubt(entry)
     if (entry.kind === 'read') this.#stepRead(entry)

@@ -9,12 +9,12 @@ import { encode, isError } from './marker.js'
 import type { Durability } from './rounds.js'
 import type { Wire } from './wire.js'
 
-const REPLICAS = encode('info', 'replication')
+export const REPLICAS: string = encode('info', 'replication')
 
 /** The evidence for one read also covers those that are issued within this time. */
 const FRESH_MS = 100
 
-interface ReadCheckParts {
+export interface ReadCheckParts {
   readonly connector: TopologyConnector
   readonly clock: Clock
   /** Without it, every read is sent. */

@@ -48,10 +48,16 @@ const fromListing = (replica: Replica, before: KnownReplica | undefined, isDownF
 export class KnownReplicas {
   readonly #nodes = new Map<string, KnownReplica>()
   #master: Address | undefined
+  #formerKey: string | undefined
   #replicas: readonly KnownReplica[] = []
 
   at(now: number): readonly KnownReplica[] {
     return this.#replicas.filter((replica) => !isForgotten(replica, now))
+  }
+
+  withoutFormerMaster(now: number): readonly KnownReplica[] {
+    const former = this.#nodes.get(this.#formerKey ?? '')
+    return this.at(now).filter((replica) => replica !== former)
   }
 
   update(master: Address | undefined, listed: readonly Replica[], now: number, isDownForMost: IsDown): void {
@@ -61,6 +67,7 @@ export class KnownReplicas {
       // The sentinels list the former master as a replica only when the failover has ended.
       const unknown = { announced: former, runId: undefined, priority: undefined }
       const key = formatAddress(former)
+      this.#formerKey = key
       nodes.set(key, {
         ...(nodes.get(key) ?? unknown),
         isDown: false,
@@ -84,6 +91,7 @@ export class KnownReplicas {
   clear(): void {
     this.#nodes.clear()
     this.#master = undefined
+    this.#formerKey = undefined
     this.#replicas = []
   }
 }

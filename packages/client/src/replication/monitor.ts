@@ -66,6 +66,12 @@ export class ReplicationMonitor {
     return confirmedOffset(successors, connected)
   }
 
+  /** Whether one replica can confirm writes while another, which is up, has yet to follow. The former master does not count. */
+  isPartlyFollowed(following: readonly ConnectedReplica[]): boolean {
+    const others = this.knownReplicas.withoutFormerMaster(this.#parts.clock.now())
+    return following.length > 0 && confirmedOffset(others, following) < 0
+  }
+
   /** Counts the master's online replicas that have acknowledged `offset`. */
   count(connected: readonly ConnectedReplica[], offset: number, request: CountRequest): Count {
     const { count, client, isUrgent } = request
