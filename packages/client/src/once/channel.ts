@@ -375,12 +375,18 @@ export class Channel {
       return false
     }
     if (this.#rejectIfOverdue(entry)) return true
-    if (this.#phase !== 'finishing' && !(this.#reads.allows(entry) && this.#suspects.allows(entry))) return false
+    if (!this.#passesChecks(entry)) return false
     if (entry.kind === 'member') return this.#transactions.step(entry)
     if (entry.state === 'in-doubt') return this.#stepDoubt(entry)
     if (entry.kind === 'read') this.#stepRead(entry)
     else this.#stepWrite(entry)
     return !entry.isWaiting
+  }
+
+  /** A connection that is finishing cannot wait for evidence, but it sends no read that the evidence has spoken against. */
+  #passesChecks(entry: Entry): boolean {
+    if (this.#phase === 'finishing') return !this.#isHeldRead(entry)
+    return this.#reads.allows(entry) && this.#suspects.allows(entry)
   }
 
   /** Whether an entry would change something although its caller has given up, for example at `commandTimeout`. */

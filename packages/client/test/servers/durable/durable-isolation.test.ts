@@ -47,6 +47,12 @@ it('neither writes to a replaced master nor reads it, whenever the process has s
   expect(await reader.ping()).toBe('PONG')
   expect(await Promise.all(refusals)).toEqual(Array(4).fill('QUORUM_LOST'))
   expect(await server.get('token')).toBe('valid')
+
+  const held = reader.get('token').catch((error) => error.outcome)
+  // This passes the read only once that is known to be held.
+  await reader.ping()
+  reader.disconnect()
+  expect(await held).toBe('not-executed')
 })
 
 it.each([

@@ -34,6 +34,7 @@ describe('explore --simulate', { timeout: 900_000 }, () => {
     ['the leader forgets a promotion that it has announced to a frozen client', '83273853'],
     ['a partition ends while the client backs off from every sentinel', '83273678'],
     ['a slow script could stall the new master before its last replica follows', '1064 --durable true --hooks'],
+    ['a process disconnects while its read of a replaced master is held', '3088 --durable true'],
   ])('passes when %s', async ([, args]) => {
     expect(await explore('--simulate', '--seeds', ...args.split(' '))).toContain('1 of 1 schedules passed')
   })
