@@ -243,10 +243,13 @@ it.each(['bzpopmin k 0.1', 'xreadgroup GROUP g c BLOCK 100 STREAMS k >'])(
     const redis = await program()
     await redis.incr('n')
     const { relay } = stage
-    relay.deafenAt(/watch|xinfo/)
+    relay.deafenAt(/watch/)
+    // XREADGROUP needs the reply to XINFO, which precedes its wait.
+    relay.deafenAfter(/last-delivered-id\r\n\$3\r\n0-0\r\n(?:.*?lag\r\n:0\r\n)?/s)
     const answer = result(redis.call(...(line.split(' ') as [string])))
     const [marker = ''] = await stage.markers()
-    await stage.until('the timeout', async () => Number(await stage.ask('ZSCORE', marker, 'done')) > 1)
+    // INCR has the first position, and the attempt that has found nothing the second.
+    await stage.until('the timeout', async () => Number(await stage.ask('ZSCORE', marker, 'done')) > 2)
     const delay = relay.delay()
     relay.deafenAt(/^$/)
     relay.hear()
