@@ -1,4 +1,5 @@
 import type { WritesLostEvent } from '../loss/report.js'
+import type { PopUncertainEvent } from '../once/uncertain-pop.js'
 
 /** A connection was not released within `borrowLimitMs`. */
 export interface BorrowOverdueEvent {
@@ -16,6 +17,8 @@ export interface PoolEvents {
   error: (error: unknown) => void
   /** A new master lacks, or may lack, acknowledged writes of one of the pool's connections. */
   'writes-lost': (event: WritesLostEvent) => void
+  /** A pop on one of the pool's connections may have taken an element that no caller received. */
+  'pop-uncertain': (event: PopUncertainEvent) => void
 }
 
 /** A pool's counters. */

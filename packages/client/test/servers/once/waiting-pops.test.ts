@@ -1,7 +1,7 @@
-import type { Options, PopUncertainEvent, Redis } from '@switchmaster/client'
+import { createPool, type Options, type PopUncertainEvent, type Redis } from '@switchmaster/client'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest'
 import { aclRules } from '../../../../e2e/src/clusters/local/users.js'
-import { next } from '../support.js'
+import { next, within } from '../support.js'
 import { EXECUTED, result, results, Stage, UNKNOWN } from './stage.js'
 
 let stage: Stage
@@ -272,4 +272,16 @@ it.each(['blpop k 0', 'blpop other k 0'])('%s reports the element that it takes 
   expect(await answer).toContain('unknown')
   const [event] = await Promise.all([next<PopUncertainEvent>(redis, 'pop-uncertain'), atOnce('rpush k a')])
   expect(event?.reply).toEqual(['k', 'a'])
+})
+
+it('a pool emits the report of one of its connections', async () => {
+  await using pool = createPool(stage.options({ durable: true, commandTimeout: 1000 }))
+  const reported = new Promise<PopUncertainEvent>((resolve) => pool.once('pop-uncertain', resolve))
+  await pool.use(async (redis) => {
+    const answer = result(redis.blpop('k', 0))
+    await popWaits()
+    await answer
+    await atOnce('rpush k a')
+    expect((await within(10_000, 'the report', reported)).reply).toEqual(['k', 'a'])
+  })
 })
