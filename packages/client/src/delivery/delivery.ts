@@ -471,7 +471,7 @@ export class Delivery implements Stage {
     for (const { command } of items) if (isDisposable(command)) command.reject(new Error('Connection lost'))
     const undecided = doubtful.filter(({ command }) => !isDisposable(command))
     this.#rejectUnrepeatable(undecided, departure, trackingOf)
-    if (this.#hasStalled(departure)) this.#rejectStalling(undecided)
+    if (this.#hasStalled(departure)) this.#rejectStalling(undecided, departure)
 
     const again = items.filter(({ command }) => !command.isSettled).map(detach)
     if (isQuitting && !retries.tail && again[0] && isQuit(again[0])) {
@@ -514,9 +514,11 @@ export class Delivery implements Stage {
     return this.#outage.silentMs >= Math.min(STALL_MS, watch.facts.downAfterMs)
   }
 
-  #rejectStalling(items: readonly Item[]): void {
+  #rejectStalling(items: readonly Item[], { isReplaced }: Departure): void {
+    const { connector, policy } = this.#options
     const sent = items.map(({ command }) => command).filter(({ isSettled }) => !isSettled)
-    const { culprit, suspects } = recordStall(sent.filter((command) => !this.#options.policy.wasAnswered?.(command)))
+    const unanswered = sent.filter((command) => !policy.wasAnswered?.(command))
+    const { culprit, suspects } = recordStall(unanswered, isReplaced || connector.watch.isMasterSuspected)
     const error = culprit && stallsMasters(culprit.name, mayHaveRun(culprit))
     for (const command of sent) if (error && runnerOf(command) === culprit) this.reject(command, error)
     for (const suspect of suspects) {

@@ -8,8 +8,8 @@ import { historyOf, record } from './history.js'
 // while one runs. So the unanswered commands become suspects, and are sent one at a time to a master that the sentinels have
 // confirmed. The one that is unanswered again is rejected.
 
-/** A server replies to what it has read before it reads more, so the command that it was running is among the first. */
-const MAX_SUSPECTS = 128
+/** A server replies to what it has read before it reads more. It usually reads 16 KiB, which hold fewer commands than this. */
+const MAX_SUSPECTS = 1024
 
 /** Any command can be slow with more arguments than this. */
 const MAX_QUICK_ARGS = 1000
@@ -34,15 +34,22 @@ export const isSuspect = (command: Sendable): boolean => {
   return stalls !== undefined && !command.isSettled && stalls >= (isQuick(command) ? 2 : 1)
 }
 
-/** A master has fallen silent with these commands unanswered. Returns either the one to reject, or the new suspects. */
-export const recordStall = (unanswered: readonly Sendable[]): { culprit?: Sendable; suspects: readonly Sendable[] } => {
+/**
+ * A master has fallen silent with these commands unanswered. Returns either the one to reject, or the new suspects.
+ * `isDown` means that the sentinels have missed its replies too.
+ */
+export const recordStall = (
+  unanswered: readonly Sendable[],
+  isDown = false,
+): { culprit?: Sendable; suspects: readonly Sendable[] } => {
   const runners = unanswered.filter((command) => !command.isOwn && runnerOf(command) === command)
   const culprit = runners.find(isSuspect)
   if (culprit) return { culprit, suspects: [] }
   const suspects: Sendable[] = []
   for (const command of runners) {
-    // Nothing runs behind a command that waits for data.
-    if (suspects.length === MAX_SUSPECTS || blocks(command)) break
+    // A wait for data explains the silence of one connection. On a master that is down, it may have found its data at once.
+    if (suspects.length === MAX_SUSPECTS || (blocks(command) && !isDown)) break
+    if (blocks(command)) continue
     record(command, { stalls: (historyOf(command).stalls ?? 0) + 1 })
     if (isSuspect(command)) suspects.push(command)
   }

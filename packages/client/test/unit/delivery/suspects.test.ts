@@ -13,6 +13,11 @@ it('suspects the commands that can be slow, up to one that waits for data, and b
   expect(recordStall([get, script]).culprit).toBe(script)
 })
 
+it('suspects a command behind one that may have waited for data, if the master is down', () => {
+  const [read, script] = ['xread block 0 streams k 0', 'eval x 0'].map(issue)
+  expect(recordStall([read, script], true)).toEqual({ suspects: [script] })
+})
+
 it("lets a quick command outlast the two masters that another client's command can stall", () => {
   const set = issue('set k v')
   expect([recordStall([set]), recordStall([set])]).toEqual([{ suspects: [] }, { suspects: [set] }])
@@ -20,6 +25,6 @@ it("lets a quick command outlast the two masters that another client's command c
 })
 
 it('suspects only the first of many commands', () => {
-  const many = Array.from({ length: 1000 }, () => issue('del k'))
-  expect(recordStall(many).suspects).toEqual(many.slice(0, 128))
+  const many = Array.from({ length: 2000 }, () => issue('del k'))
+  expect(recordStall(many).suspects).toEqual(many.slice(0, 1024))
 })
