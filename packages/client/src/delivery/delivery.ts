@@ -176,6 +176,7 @@ export class Delivery implements Stage {
     else if (status === 'ready') this.#ready()
     else if (status === 'restored') this.gate.restored()
     else if (status === 'end') {
+      this.#options.policy.ending?.()
       this.#outage.cancel()
       this.waits.ended()
       this.#unsent.ended()

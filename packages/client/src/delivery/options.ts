@@ -32,6 +32,8 @@ export interface RetryPolicy {
   lost(isRestUnexecuted: boolean): (command: Sendable) => Tracking
   /** Whether the connection that was just lost has replied to a command whose reply was withheld. */
   wasAnswered?(command: Sendable): boolean
+  /** The client has ended, and the commands that still wait are about to be rejected. */
+  ending?(): void
   /** Prepares a queued command to follow those that a lost connection has left behind. */
   requeue(item: Item): Item
   /** Whether the gate must go on holding a command that may have run. The policy then rejects it at its own limit. */

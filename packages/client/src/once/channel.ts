@@ -2,7 +2,7 @@ import { nextTick } from '../base/clock.js'
 import { reading } from '../base/reading.js'
 import { blocks } from '../commands/blocking.js'
 import { changesData } from '../commands/command-table.js'
-import { effectOf, hasData, showsData } from '../commands/effects.js'
+import { effectOf, showsData } from '../commands/effects.js'
 import { specOf } from '../commands/spec.js'
 import { heldTooMuch, promotionPending, withOutcome } from '../delivery/errors.js'
 import type { PolicyWaitFacts } from '../delivery/options.js'
@@ -16,7 +16,7 @@ import { membershipOf, transactionOf } from '../session/transactions.js'
 import type { MarkerProgress, Placement } from '../writes/marker-evidence.js'
 import { Backlog } from './backlog.js'
 import { gather } from './batching.js'
-import { type Entry, GONE, isExec, isWrite, REJECTED, takenBy } from './entry.js'
+import { type Entry, GONE, isExec, isWrite, REJECTED } from './entry.js'
 import { fallenBehind, masterInDoubt, readUnconfirmed, replyGone, undecidedInTime } from './errors.js'
 import { Hazards } from './hazards.js'
 import type { Storage } from './lua.js'
@@ -30,7 +30,7 @@ import { membersFrom, Sender } from './sender.js'
 import { Stall } from './stall.js'
 import { SuspectCheck } from './suspect-check.js'
 import { isMulti, Transactions } from './transactions.js'
-import { reportPop } from './uncertain-pop.js'
+import { reportUnclaimed } from './uncertain-pop.js'
 import { Wire } from './wire.js'
 
 /** This limits the replies that are outstanding, so that a command which is given up can still be withdrawn. */
@@ -274,8 +274,7 @@ export class Channel {
     command.position = entry.position
     command.offset = ticket > 0 && ticket <= rounds.confirmed ? rounds.confirmedOffset : undefined
     if (unbatched) command.markedBefore = unbatched.markedBefore
-    const unclaimed = command.isSettled ? takenBy(entry) : undefined
-    if (unclaimed !== undefined && hasData(unclaimed)) reportPop(this.#parts, command, unclaimed)
+    reportUnclaimed(this.#parts, entry)
     this.backlog.remove(entry)
     // ioredis empties its queue after a protocol error, before the connection has ended.
     if (redis.queues.inFlight.peekFront()?.command !== command) return

@@ -27,10 +27,13 @@ import { Marker, obstacleOf } from './marker.js'
 import { patternFor } from './names.js'
 import { OldConnections } from './old-connections.js'
 import type { ClientParts } from './parts.js'
+import { reportUnclaimed } from './uncertain-pop.js'
 
 /** The doubt stays with a command while it passes through the queues of ioredis and the gate. */
 type Doubted = Sendable & {
   doubt?: Doubt | undefined
+  /** What it had taken from a queue when its connection was lost. */
+  taken?: unknown
   /** How much of its time limit it has used up on the master with this replication ID. */
   waited?: { readonly history: string; readonly ms: number }
 }
@@ -212,13 +215,14 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
     const overwritten = channel?.hazards.overwrittenAt()
     const history = channel?.server?.history
     const entries = [...(channel?.backlog ?? [])]
-    if (redis.isEnding && connector.isDisconnecting) this.#handOverTaken(entries)
+    const isEnding = redis.isEnding && connector.isDisconnecting
     // A transaction can run behind a failed batch: see `Marker.opening()`.
     const lastMulti = entries.findLastIndex(({ route }) => route === 'multi')
     this.#marker.receipts.connectionLost()
     for (const [index, entry] of entries.entries()) {
       const { kind, route, hasReply, earlier } = entry
       const command: Doubted = entry.command
+      this.#noteTaken(entry, isEnding)
       if (channel && history) command.waited = { history, ms: channel.waitedMs(entry, clock.now()) }
       const isRewound = !isRestUnexecuted && channel?.isRewound(entry) === true
       const isSent = isRewound || (route !== undefined && (hasReply || !isRestUnexecuted))
@@ -249,6 +253,7 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
     }
     const doubted = entries.flatMap(({ command }) => ((command as Doubted).doubt ? [new WeakRef(command)] : []))
     this.#doubted = [...this.#doubted.filter(isUnsettled), ...doubted]
+    if (isEnding) this.ending()
     for (const { command } of channel ? redis.queues.in('in-flight') : []) {
       if (states.has(command) || !mayResend(command, connector.watch.facts.commands)) continue
       states.set(command, 'tracked')
@@ -297,11 +302,20 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
   }
 
   /** No later connection will confirm these pops. A failover can then repeat a job, but a rejection would lose it. */
-  #handOverTaken(entries: readonly Entry[]): void {
-    for (const entry of entries) {
-      const taken = takenBy(entry)
-      if (taken !== undefined && !entry.command.isSettled) this.#parts.redis.answer(entry.command, taken)
+  ending(): void {
+    for (const reference of this.#doubted) {
+      const command: Doubted | undefined = reference.deref()
+      if (command?.doubt && command.taken !== undefined && !command.isSettled)
+        this.#parts.redis.answer(command, command.taken)
     }
+  }
+
+  /** Keeps what a pop of a lost connection has taken for `ending()`, or reports it if its caller has given up. */
+  #noteTaken(entry: Entry, isEnding: boolean): void {
+    const command: Doubted = entry.command
+    if (entry.state !== 'in-doubt') command.taken = takenBy(entry)
+    // The next connection returns an element that is still in the holding list to its queue.
+    if (entry.hasReply || isEnding) reportUnclaimed(this.#parts, entry)
   }
 
   /** Delivery repeats a write that looks harmless, such as SET. Here only a rule of the application may allow that. */

@@ -1,10 +1,12 @@
 import { channel } from 'node:diagnostics_channel'
 import { nextTick } from '../base/clock.js'
+import { hasData } from '../commands/effects.js'
 import { namedKeys } from '../commands/keys.js'
 import type { TopologyConnector } from '../connection/connector.js'
 import type { Adapter } from '../ioredis/adapter.js'
 import type { Sendable } from '../ioredis/command.js'
 import { transformed } from '../ioredis/results.js'
+import { type Entry, takenBy } from './entry.js'
 
 /** The event `pop-uncertain` of a client, and the message on the channel `switchmaster:pop-uncertain`. */
 export interface PopUncertainEvent {
@@ -18,14 +20,15 @@ export interface PopUncertainEvent {
   readonly reply: unknown
 }
 
+interface ReportParts {
+  readonly redis: Adapter
+  readonly connector: TopologyConnector
+}
+
 const uncertainPops = channel('switchmaster:pop-uncertain')
 
 /** Reports a pop whose caller gets no error, or has already had one, although an element may have left its queue. */
-export const reportPop = (
-  { redis, connector }: { readonly redis: Adapter; readonly connector: TopologyConnector },
-  command: Sendable,
-  taken?: unknown,
-): void => {
+export const reportPop = ({ redis, connector }: ReportParts, command: Sendable, taken?: unknown): void => {
   const event: PopUncertainEvent = {
     masterName: connector.watch.name,
     command: command.name.toLowerCase(),
@@ -36,4 +39,10 @@ export const reportPop = (
     uncertainPops.publish(event)
     redis.emit('pop-uncertain', event)
   })
+}
+
+/** Reports what a pop has taken, if its caller has given up. */
+export const reportUnclaimed = (parts: ReportParts, entry: Entry): void => {
+  const taken = entry.command.isSettled ? takenBy(entry) : undefined
+  if (taken !== undefined && hasData(taken)) reportPop(parts, entry.command, taken)
 }

@@ -1,3 +1,4 @@
+import type { PopUncertainEvent, Redis } from '@switchmaster/client'
 import { Pipeline } from 'ioredis'
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest'
 import type { LocalNode } from '../../../../e2e/src/index.js'
@@ -233,4 +234,33 @@ it('gives a worker that closes during a pause the job that has just arrived', as
   await worker.close({ drainMs: 300 })
   await stage.ask('CLIENT', 'UNPAUSE')
   expect(await pop).toEqual(['jobs', 'job'])
+})
+
+/** A pop has been answered, and its reply waits for replicas that are frozen. */
+const takeUnconfirmed = async (worker: Redis) => {
+  await worker.rpush('jobs', 'job')
+  for (const replica of stage.cluster.replicas) await stage.cluster.pause(replica)
+  const answer = result(worker.blpop('jobs', 0))
+  await stage.until('the pop', async () => (await stage.ask('LLEN', 'jobs')) === 0)
+  // At most two rounds are outstanding, so the client has read the reply before it sends a third.
+  const waits = await stage.calls('wait')
+  await stage.until('further rounds', async () => (await stage.calls('wait')) > waits + 2)
+  return { answer }
+}
+
+it('gives a worker that disconnects between two connections the job that it has taken', async () => {
+  const worker = await stage.client({ durable: true, retryStrategy: () => 60_000 })
+  const { answer } = await takeUnconfirmed(worker)
+  worker.once('reconnecting', () => worker.disconnect())
+  stage.relay.cut()
+  expect(await answer).toEqual(['jobs', 'job'])
+})
+
+it('reports the job of a pop that has timed out, if its connection ends before a replica confirms it', async () => {
+  const worker = await stage.client({ durable: true, commandTimeout: 2000 })
+  const { answer } = await takeUnconfirmed(worker)
+  expect(await answer).toBe('COMMAND_TIMEOUT unknown')
+  const event = next<PopUncertainEvent>(worker, 'pop-uncertain')
+  stage.relay.cut()
+  expect((await event)?.reply).toEqual(['jobs', 'job'])
 })
