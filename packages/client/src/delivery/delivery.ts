@@ -508,11 +508,12 @@ export class Delivery implements Stage {
     }
   }
 
-  /** A master that is replaced on request is silent because it is paused. */
+  /** A master that is replaced on request is briefly paused. Any failover looks requested if its `+odown` was missed. */
   #hasStalled({ isPlanned }: Departure): boolean {
     const { watch, isForMaster } = this.#options.connector
-    if (!isForMaster || (isPlanned && watch.oldMasterAnswers)) return false
-    return this.#outage.silentMs >= Math.min(STALL_MS, watch.facts.downAfterMs)
+    const { downAfterMs } = watch.facts
+    const limitMs = isPlanned && watch.oldMasterAnswers ? downAfterMs : Math.min(STALL_MS, downAfterMs)
+    return isForMaster && this.#outage.silentMs >= limitMs
   }
 
   #rejectStalling(items: readonly Item[], { isReplaced }: Departure): void {
