@@ -39,6 +39,9 @@ const MAX_OWED = 16_384
 /** The marker of an idle client keeps delivered replies for this long. */
 const IDLE_MS = 1000
 
+/** A server that takes longer to end a connection was busy. */
+const PROMPT_END_MS = 100
+
 /** The write or the whole transaction that begins at an unsent entry whose caller has given up. A WATCH needs its EXEC. */
 const abandonedFrom = (first: Entry): Entry[] => {
   if (!isMulti(first)) return first.kind === 'write' ? [first] : []
@@ -68,6 +71,7 @@ export class Channel {
   /** The direct commands that were sent last. Nothing else is sent until they have their replies. */
   #direct: { readonly commands: readonly Sendable[]; isRunning: boolean } | undefined
   #stall: Stall | undefined
+  #disconnectedAt = Number.NEGATIVE_INFINITY
 
   constructor(client: ClientParts) {
     const { redis, connector, clock } = client
@@ -119,6 +123,12 @@ export class Channel {
     }
   }
 
+  /** Whether the server has followed `disconnect()` at once. A busy one can serve a pop in the same turn, and drop its reply. */
+  get hasEndedPromptly(): boolean {
+    const { clock, connector } = this.#parts
+    return this.wire.isEndedByServer && clock.now() - this.#disconnectedAt < connector.watch.withLatency(PROMPT_END_MS)
+  }
+
   get isResetting(): boolean {
     return this.#sender.chain.isResetting
   }
@@ -161,6 +171,7 @@ export class Channel {
    * commands behind the WAIT.
    */
   disconnect(endSocket: () => void): void {
+    this.#disconnectedAt = this.#parts.clock.now()
     this.finish()
     if (this.#phase !== 'closed') this.#phase = 'ending'
     this.#parts.rounds.afterBlockedWrites(endSocket)

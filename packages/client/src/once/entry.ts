@@ -227,9 +227,13 @@ export class Entry {
   }
 }
 
+export const isPop = ({ command, kind }: Entry): boolean =>
+  kind !== 'member' && kind !== 'read' && specOf(command).receives
+
 /** What a pop has taken, although its reply has not been confirmed; `undefined` if nothing is known. */
-export const takenBy = ({ command, kind, state, reply, served }: Entry): unknown => {
-  if (kind === 'member' || kind === 'read' || !specOf(command).receives) return undefined
+export const takenBy = (entry: Entry): unknown => {
+  if (!isPop(entry)) return undefined
+  const { state, reply, served } = entry
   return state === 'replied' && reply !== GONE && !(reply instanceof Error) ? reply : served
 }
 

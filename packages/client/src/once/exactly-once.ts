@@ -1,5 +1,6 @@
 import type { Socket } from 'node:net'
 import { nextTick, setImmediate, timeOfDay } from '../base/clock.js'
+import { SwitchmasterError } from '../base/errors.js'
 import { blocks, latestEntryIds, limitWait } from '../commands/blocking.js'
 import { type CommandTable, changesData } from '../commands/command-table.js'
 import { isIdempotent } from '../commands/idempotent.js'
@@ -11,6 +12,7 @@ import { isDisposable, mayHaveRun } from '../delivery/history.js'
 import type { PolicyWaitFacts, RetryPolicy, Tracking } from '../delivery/options.js'
 import { notLeased } from '../durable/errors.js'
 import { detach, type Item, type Sendable } from '../ioredis/command.js'
+import { onSettled } from '../ioredis/results.js'
 import type { Data, Stage } from '../ioredis/stage.js'
 import { DURABLE_TIMEOUT_MS, type ResolvedOnce } from '../options/once.js'
 import type { Resend } from '../options/types.js'
@@ -21,13 +23,13 @@ import type { MarkerEvidence, MarkerProgress, Placement } from '../writes/marker
 import { MAX_COMMANDS } from './batching.js'
 import { Channel } from './channel.js'
 import { doubtOf, scriptLoadersOf } from './doubt.js'
-import { type Doubt, Entry, isExec, isUnansweredMessage, kindOf, sendsMessage, takenBy } from './entry.js'
+import { type Doubt, Entry, isExec, isPop, isUnansweredMessage, kindOf, sendsMessage, takenBy } from './entry.js'
 import { markerForbidden, undecidedInTime } from './errors.js'
 import { Marker, obstacleOf } from './marker.js'
 import { patternFor } from './names.js'
 import { OldConnections } from './old-connections.js'
 import type { ClientParts } from './parts.js'
-import { reportUnclaimed } from './uncertain-pop.js'
+import { reportPop, reportUnclaimed } from './uncertain-pop.js'
 
 /** The doubt stays with a command while it passes through the queues of ioredis and the gate. */
 type Doubted = Sendable & {
@@ -247,6 +249,7 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
         const mayRunLate = isRewound || route === 'multi' || route === 'alone'
         this.#marker.isContested ||= mayRunLate
         if (mayRunLate || entry.restriction === 'must-block') this.#oldConnections.lost(entry.unbatched?.pop)
+        if (isPop(entry) && !channel?.hasEndedPromptly) this.#reportIfDropped(command)
         if (kind === 'read' && isTracked && blocks(command)) delivery().tally.count('resent', command)
       }
       states.set(command, isSent ? (isTracked ? 'tracked' : 'untracked') : 'unsent')
@@ -316,6 +319,14 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
     if (entry.state !== 'in-doubt') command.taken = takenBy(entry)
     // The next connection returns an element that is still in the holding list to its queue.
     if (entry.hasReply || isEnding) reportUnclaimed(this.#parts, entry)
+  }
+
+  /** Errors such as "Connection is closed." do not tell a worker that its pop may have taken a job. */
+  #reportIfDropped(pop: Doubted): void {
+    const { doubt } = pop
+    onSettled(pop, (error) => {
+      if (error && doubt && pop.doubt === doubt && !(error instanceof SwitchmasterError)) reportPop(this.#parts, pop)
+    })
   }
 
   /** Delivery repeats a write that looks harmless, such as SET. Here only a rule of the application may allow that. */

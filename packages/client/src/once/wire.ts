@@ -46,6 +46,10 @@ export class Wire {
     return this.#socket.writableEnded && !this.#socket.readableEnded && !this.#socket.errored
   }
 
+  get isEndedByServer(): boolean {
+    return this.#socket.readableEnded
+  }
+
   /** Whether enough has been added to keep the server busy while more is being prepared. */
   get isFull(): boolean {
     return this.#text.length >= FULL

@@ -179,6 +179,13 @@ interface MessageGap {
   readonly until: number
 }
 
+/** The client has reported that a pop may have taken an element which no caller received. */
+interface PopReport {
+  readonly kind: 'pop-uncertain'
+  readonly at: number
+  readonly command: string
+}
+
 /** What `redis.topology` emitted. */
 interface TopologyReport {
   readonly kind: 'topology'
@@ -256,6 +263,7 @@ export type HistoryLine =
   | LossReport
   | ReceivedMessage
   | MessageGap
+  | PopReport
   | TopologyReport
   | UnhandledReport
   | SwitchoverReport

@@ -1,3 +1,4 @@
+import { setImmediate } from 'node:timers/promises'
 import { createPool, type Options, type PopUncertainEvent, type Redis } from '@switchmaster/client'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest'
 import { aclRules } from '../../../../e2e/src/clusters/local/users.js'
@@ -284,4 +285,25 @@ it('a pool emits the report of one of its connections', async () => {
     await atOnce('rpush k a')
     expect((await within(10_000, 'the report', reported)).reply).toEqual(['k', 'a'])
   })
+})
+
+it('disconnect() reports a waiting pop only if the server is slow to end the connection', async () => {
+  const stop = async (redis: Redis, isSilent: boolean) => {
+    const events: PopUncertainEvent[] = []
+    redis.on('pop-uncertain', (event) => events.push(event))
+    const { answer } = await waiting(redis, 'blpop k 0')
+    if (isSilent) await stage.cluster.pause(stage.cluster.master)
+    const since = performance.now()
+    redis.disconnect()
+    const outcome = await answer
+    const tookMs = performance.now() - since
+    if (isSilent) await stage.cluster.resume(stage.cluster.master)
+    expect(outcome).toBe('Connection unknown')
+    await setImmediate()
+    return { events, tookMs }
+  }
+  const options = { durable: true, natMap: undefined }
+  const { events, tookMs } = await stop(await stage.client(options), false)
+  if (tookMs < 100) expect(events).toEqual([])
+  expect((await stop(await stage.client({ ...options, disconnectTimeout: 50 }), true)).events).toHaveLength(1)
 })

@@ -1,5 +1,5 @@
 import { subscribe, unsubscribe } from 'node:diagnostics_channel'
-import type { MessageGapEvent, Redis, TopologyEvents, WritesLostEvent } from '@switchmaster/client'
+import type { MessageGapEvent, PopUncertainEvent, Redis, TopologyEvents, WritesLostEvent } from '@switchmaster/client'
 import { monotonicNow } from '../../base/clock.js'
 import type { HistoryLine } from '../../recording/format.js'
 
@@ -38,6 +38,7 @@ export const reportTopology = (topology: Redis['topology'], write: Write): (() =
 
 const WRITES_LOST = 'switchmaster:writes-lost'
 const MESSAGE_GAP = 'switchmaster:message-gap'
+const POP_UNCERTAIN = 'switchmaster:pop-uncertain'
 
 /** Converts the period of a report that is made now to the monotonic clock. */
 const periodOf = (since: number, until: number): Record<'at' | 'since' | 'until', number> => {
@@ -54,6 +55,14 @@ export const reportGaps = (write: Write): (() => void) => {
   }
   subscribe(MESSAGE_GAP, listener)
   return () => void unsubscribe(MESSAGE_GAP, listener)
+}
+
+/** Records the pops that any client reports as uncertain. The returned function stops that. */
+export const reportPops = (write: Write): (() => void) => {
+  const listener = (message: unknown): void =>
+    write({ kind: 'pop-uncertain', at: monotonicNow(), command: (message as PopUncertainEvent).command })
+  subscribe(POP_UNCERTAIN, listener)
+  return () => void unsubscribe(POP_UNCERTAIN, listener)
 }
 
 /** Records the loss reports of all clients, including those of the pool. The returned function stops that. */

@@ -7,7 +7,7 @@ import { Pace } from '../../base/pace.js'
 import type { Load, Stop } from '../../faults/fault.js'
 import { durabilityOf } from '../../recording/client-options.js'
 import { DEFAULT_WORKERS, type Durability, type HistoryLine, type Traffic } from '../../recording/format.js'
-import { reportGaps, reportLosses, reportTopology } from './client-events.js'
+import { reportGaps, reportLosses, reportPops, reportTopology } from './client-events.js'
 import type { SwitchmasterWorkerContext } from './context.js'
 import { LastMessage } from './last-message.js'
 import { openResources, watchListeners } from './leaks.js'
@@ -70,6 +70,7 @@ export class MixedWorkload {
       reportTopology(topology, write),
       reportLosses(write),
       reportGaps(write),
+      reportPops(write),
       watchForStalls(write, write),
     ]
     this.#traffic = runWorkers(

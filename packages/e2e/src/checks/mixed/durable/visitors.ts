@@ -9,18 +9,19 @@ import { judgeDurable } from './durable.js'
 /** These tell a worker that its pop may have taken a job. That the connection is closed does not. */
 const REPORTS = ['UNCERTAIN_WRITE', 'REPLY_LOST']
 
-/** Each job that left its queue has reached the worker, or a rejection has reported it. */
-const droppedJobs: Rule = ({ calls, final: { contents } }) => {
+/** Each job that left its queue has reached the worker, or a rejection or an event has reported it. */
+const droppedJobs: Rule = ({ calls, reports, final: { contents } }) => {
   const { offered = [], taken = [], arrived = [] } = contents
   const removed = { blpop: [...offered].filter((job) => !taken.includes(job)), brpoplpush: [...arrived] }
   const received = new Set(calls.map(poppedBy))
   return Object.entries(removed).flatMap(([pop, jobs]) => {
-    const reports = calls.filter(
+    const events = reports.filter((report) => report.kind === 'pop-uncertain' && report.command === pop)
+    const rejections = calls.filter(
       ({ traffic, settled }) => traffic === pop && settled.how === 'rejected' && REPORTS.includes(settled.code),
     )
     return jobs
       .filter((job) => !received.has(job))
-      .slice(reports.length)
+      .slice(events.length + rejections.length)
       .map((job) => `${pop} took job ${job}, which was neither delivered nor reported`)
   })
 }
