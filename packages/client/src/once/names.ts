@@ -2,9 +2,12 @@ import { type Call, specOf } from '../commands/spec.js'
 
 const percentEncoded = (text: string): string => Buffer.from(text).toString('hex').toUpperCase().replace(/../g, '%$&')
 
-/** Without colons and glob characters in the name, the pattern of one user cannot match the markers of another. */
+/**
+ * Without slashes and glob characters in the name, the pattern of one user cannot match the markers of another. A colon after
+ * the prefix is left to mark a holding list.
+ */
 export const prefixOfUser = (prefix: string, user = 'default'): string =>
-  `${prefix}${user.replace(/[^\w.@-]+/g, percentEncoded)}:`
+  `${prefix}${user.replace(/[^\w.@-]+/g, percentEncoded)}/`
 
 /** The ACL pattern for the keys that begin with a text. ACLs allow no white space in a pattern. */
 export const patternFor = (prefix: string): string =>

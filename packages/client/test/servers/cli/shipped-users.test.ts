@@ -43,7 +43,7 @@ it.each([
 it("doctor advises only the user's own markers", async () => {
   const findings = await findingsOf({ ...as('billing', 'shop'), SWITCHMASTER_KEY_PREFIX: 'other:' })
   const denied = findings.find(({ code }) => code === 'marker-denied')
-  expect(denied?.command).toContain('~other:switchmaster:once:billing:*')
+  expect(denied?.command).toContain('~other:switchmaster:once:billing/*')
 })
 
 it('doctor accepts the shipped users, and finds a replica on which program has another password', async () => {

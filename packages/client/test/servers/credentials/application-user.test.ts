@@ -129,12 +129,12 @@ it('a declared user writes durably, and cannot read the replies of another user'
   const rules = rulesOf('billing', 'redis billing ~billing:*')
   await cluster.command(cluster.master, 'ACL', 'SETUSER', 'billing', ...rules)
   await using billing = new Redis(
-    optionsWith({ username: 'billing', durable: true, marker: { prefix: 'switchmaster:once:billing:' } }),
+    optionsWith({ username: 'billing', durable: true, marker: { prefix: 'switchmaster:once:billing/' } }),
   )
   await using other = new Redis(optionsWith({ durable: true }))
   await Promise.all([billing.set('billing:code', 'a'), other.set('code', 'b')])
   const markers = (await cluster.command(cluster.master, 'KEYS', 'switchmaster:once:*')) as string[]
-  const foreign = markers.filter((marker) => !marker.startsWith('switchmaster:once:billing:'))
+  const foreign = markers.filter((marker) => !marker.startsWith('switchmaster:once:billing/'))
   expect(await billing.getdel('billing:code')).toBe('a')
   expect(foreign).not.toEqual([])
   for (const marker of foreign) await expect(billing.zrange(marker, 0, -1)).rejects.toThrow(/NOPERM/)

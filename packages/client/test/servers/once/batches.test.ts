@@ -96,7 +96,7 @@ describe.each([
     await stage.ask('ACL', 'SETUSER', 'app', 'reset', 'on', '>secret', '~app:*', '&*', '+@all', '-@admin', '+role')
     const user = { ...options, username: 'app', password: 'secret' }
     const redis = stage.adopt(new Redis(stage.options({ ...user, lazyConnect: true })))
-    const expected = { code: 'MARKER_NOT_PERMITTED', message: expect.stringContaining('~switchmaster:once:app:*') }
+    const expected = { code: 'MARKER_NOT_PERMITTED', message: expect.stringContaining('~switchmaster:once:app/*') }
     const emitted = next(redis, 'error')
     await expect(redis.connect()).rejects.toMatchObject(expected)
     expect(await emitted).toMatchObject(expected)

@@ -17,14 +17,14 @@ afterAll(() => stage?.close())
 
 const as = (username: string, more: Options = {}): Options => ({ username, password: 'secret', durable: true, ...more })
 
-const owners = async (): Promise<string[]> => (await stage.markers()).map((key) => key.split(':')[2] ?? '').sort()
+const owners = async (): Promise<string[]> => (await stage.markers()).map((key) => key.split(/[:/]/)[2] ?? '').sort()
 
 it.each([
-  ['blue:x', '', 'switchmaster:once:blue%3Ax:*'],
-  ['*', '', 'switchmaster:once:%2A:*'],
-  ['%2A', '', 'switchmaster:once:%252A:*'],
-  ['[a-z]?\\é', '', 'switchmaster:once:%5Ba-z%5D%3F%5C%C3%A9:*'],
-  ['ada@example.com', 'a* [b]:', 'a\\*?\\[b\\]:switchmaster:once:ada@example.com:*'],
+  ['blue:x', '', 'switchmaster:once:blue%3Ax/*'],
+  ['*', '', 'switchmaster:once:%2A/*'],
+  ['%2A', '', 'switchmaster:once:%252A/*'],
+  ['[a-z]?\\é', '', 'switchmaster:once:%5Ba-z%5D%3F%5C%C3%A9/*'],
+  ['ada@example.com', 'a* [b]:', 'a\\*?\\[b\\]:switchmaster:once:ada@example.com/*'],
 ])(
   'the user %s with the keyPrefix "%s" is advised its own pattern, which suffices',
   async (name, keyPrefix, pattern) => {

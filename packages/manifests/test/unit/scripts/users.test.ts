@@ -19,7 +19,7 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
 
   test("a declared user has an application's commands, and only its own keys and markers", () => {
     const rules = rulesOf('billing', 'redis-7', '# a comment\n\nredis billing ~billing:*\nredis billing +keys')
-    expect(rules?.match(/~\S+/g)).toEqual(['~switchmaster:once:billing:*', '~billing:*'])
+    expect(rules?.match(/~\S+/g)).toEqual(['~switchmaster:once:billing/*', '~billing:*'])
     expect(rules).toMatch(/^-@all .* -georadius -georadiusbymember .* \+keys$/)
     expect(rulesOf('billing', 'sentinel', 'redis billing')).toBeUndefined()
     expect(rulesOf('billing', 'sentinel', 'sentinel billing')).toBe(rulesOf('listener', 'sentinel'))
