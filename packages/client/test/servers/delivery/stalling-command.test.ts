@@ -4,7 +4,8 @@ import { startLocal } from '../../../../e2e/src/index.js'
 import { atNight } from '../../../../e2e/test/rounds.js'
 import { errorsOf, optionsFor } from '../support.js'
 
-const WAIT = "local from = redis.call('time')[1] repeat until redis.call('time')[1] - from > 4 return 1"
+const waitFor = (seconds: number) =>
+  `local from = redis.call('time')[1] repeat until redis.call('time')[1] - from > ${seconds} return 1`
 const WRITE = "return redis.call('incr', KEYS[1])"
 const READ = "return redis.call('get', KEYS[1])"
 
@@ -22,7 +23,10 @@ it.each<[string, Options, string]>([
   const run = (source: string) => (mode === 'reads' ? redis.eval_ro(source, 1, 'n') : redis.eval(source, 1, 'n'))
   const quick = mode === 'reads' ? READ : WRITE
   const before = run(quick)
-  const slow = run(mode === 'reads' ? WAIT : `redis.call('set', 'slow', 1) ${WAIT}`).catch((error) => error)
+  // The script must outlast any failover, but the sentinels kill one that only reads after 5 s.
+  const slow = run(mode === 'reads' ? waitFor(4) : `redis.call('set', 'slow', 1) ${waitFor(30)}`).catch(
+    (error) => error,
+  )
   const around = Promise.all([before, run(quick), redis.get('n')])
   expect(await slow).toMatchObject({ code, message: expect.stringContaining('stopped replying during EVAL') })
   const replies = await around
