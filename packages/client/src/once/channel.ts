@@ -1,3 +1,4 @@
+import type { Socket } from 'node:net'
 import { nextTick } from '../base/clock.js'
 import { reading } from '../base/reading.js'
 import { blocks } from '../commands/blocking.js'
@@ -9,6 +10,7 @@ import type { PolicyWaitFacts } from '../delivery/options.js'
 import { endsConnection } from '../delivery/retry/refusal.js'
 import { isSuspect } from '../delivery/suspects.js'
 import { notAcknowledging, notReached } from '../durable/errors.js'
+import { connectionClosed } from '../ioredis/adapter.js'
 import type { Item, Sendable } from '../ioredis/command.js'
 import { transformed } from '../ioredis/results.js'
 import type { ReplicationInfo } from '../server/replication.js'
@@ -16,6 +18,7 @@ import { membershipOf, transactionOf } from '../session/transactions.js'
 import type { MarkerProgress, Placement } from '../writes/marker-evidence.js'
 import { Backlog } from './backlog.js'
 import { gather } from './batching.js'
+import { endWait, isUnblocked, unblocking } from './end-wait.js'
 import { type Entry, GONE, isExec, isWrite, REJECTED } from './entry.js'
 import { fallenBehind, masterInDoubt, readUnconfirmed, replyGone, undecidedInTime } from './errors.js'
 import { Hazards } from './hazards.js'
@@ -138,7 +141,9 @@ export class Channel {
     // A demoted master closes a blocked connection after this error, so the rest of a round never gets its replies.
     const isDemoted =
       reply instanceof Error && endsConnection(reply) && (this.#parts.rounds.owed > 0 || this.#sender.isBlocked)
+    const ended = this.#phase === 'ending' && isUnblocked(reply) ? this.backlog.first : undefined
     const isRequested = this.wire.receive(reply)
+    if (ended) this.#sender.reject(ended, withOutcome(connectionClosed(), false))
     if (isDemoted) this.#sender.refused(reply)
     if (!isRequested && !(reply instanceof Error)) this.#noteUser()
     return isRequested
@@ -174,7 +179,11 @@ export class Channel {
     this.#disconnectedAt = this.#parts.clock.now()
     this.finish()
     if (this.#phase !== 'closed') this.#phase = 'ending'
-    this.#parts.rounds.afterBlockedWrites(endSocket)
+    const { redis, connector, marker, rounds, oldConnections } = this.#parts
+    const { currentId } = oldConnections
+    const isWaiting = this.#sender.isBlocked && this.backlog.first?.kind === 'blocking' && !this.wire.isEndedByServer
+    if (!isWaiting || !currentId) rounds.afterBlockedWrites(endSocket)
+    else void endWait(connector, redis.socket as Socket, unblocking(currentId, marker)).then(endSocket)
   }
 
   /** Frees the values of the writes that were given up before they were sent. */

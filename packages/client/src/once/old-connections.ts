@@ -28,6 +28,11 @@ export class OldConnections {
   #current: Identity | undefined
   readonly #lost = new Map<Identity, PopEvidence | undefined>()
 
+  /** The server's ID for the current connection, if the user may ask for it. */
+  get currentId(): string | undefined {
+    return this.#current?.id
+  }
+
   /** After `onBusy`, this has to be called again. */
   opened({ wire, marker, permissions, history, isWatching }: NewConnection, onBusy: (error: Error) => void): void {
     this.#current = undefined

@@ -4,7 +4,8 @@ import { type Call, specOf } from '../commands/spec.js'
 import type { Sendable } from '../ioredis/command.js'
 import { helloField, type ServerDescription } from '../server/description.js'
 import type { OptionalCommand, UserPermissions } from '../server/permissions.js'
-import { EXEC, encode, isError, isTemporary, type Marker, MULTI } from './marker.js'
+import { unblocking } from './end-wait.js'
+import { encode, isError, isTemporary, type Marker } from './marker.js'
 import type { Wire } from './wire.js'
 
 /** Something on the server that changes whenever a pop is served. Other clients can change it too. */
@@ -104,13 +105,11 @@ export class PopEvidence {
     })
   }
 
-  /**
-   * Ends the wait of the lost connection with this ID, which would take the next element. It must be on this server.
-   * A pause blocks a connection too, and unblocking that one can crash the server, so a write puts this off until after a pause.
-   */
+  /** Ends the wait of the lost connection with this ID, which would take the next element. It must be on this server. */
   unblock(wire: Wire, id: string, marker: Marker, onRefused: (error: Error) => void): void {
     if (!this.#permissions.allows('client|unblock')) return
-    wire.request(MULTI + marker.renewal() + encode('client', 'unblock', id) + EXEC, 4, (replies) => {
+    const commands = unblocking(id, marker)
+    wire.request(commands.map((words) => encode(...words)).join(''), commands.length, (replies) => {
       const [, , queued, results] = replies
       const refusal = replies.find(isTemporary)
       if (refusal) onRefused(refusal)
