@@ -78,6 +78,8 @@ export class Delivery implements Stage {
   readonly #unsent: UnsentCommands
   /** The commands that may have stalled a master, until they are settled. */
   readonly #suspects = new Set<Sendable>()
+  /** The commands that were unanswered during a silence on this connection which was long enough for a failover. */
+  #stalled = new WeakSet<Sendable>()
 
   constructor(options: DeliveryOptions) {
     const { connector } = options
@@ -157,7 +159,7 @@ export class Delivery implements Stage {
       for (const chunk of held.splice(0)) if (!socket.destroyed) next(chunk)
     }
     return (chunk) => {
-      if (chunk !== null) this.#outage.active()
+      if (chunk !== null && this.#outage.active() >= connector.watch.facts.downAfterMs) this.#endedSilence()
       if (held.length === 0 && (chunk === null || !this.#mayBeLate())) return next(chunk)
       if (held.push(chunk) === 1) reading.whenRecent(release)
       return true
@@ -407,6 +409,7 @@ export class Delivery implements Stage {
     const first = redis.queues.inFlight.peekFront()
     this.#outage.lost(first !== undefined && !blocks(first.command))
     const departure = this.changeover.lost()
+    if (this.#hasStalled(departure)) this.#noteStalled()
     const trackingOf = policy.lost(departure.isRestUnexecuted)
     this.#writer.scripts.reset()
     if (redis.status === 'connect' && redis.handshake) this.#lostHandshake(redis.handshake)
@@ -417,6 +420,7 @@ export class Delivery implements Stage {
     // ioredis rejects a queued EXEC unless its MULTI is in the same queue.
     else if (redis.queues.has('left-behind'))
       redis.queues.put('left-behind', redis.queues.take('queued').map(policy.requeue))
+    this.#stalled = new WeakSet()
   }
 
   /**
@@ -472,7 +476,7 @@ export class Delivery implements Stage {
     for (const { command } of items) if (isDisposable(command)) command.reject(new Error('Connection lost'))
     const undecided = doubtful.filter(({ command }) => !isDisposable(command))
     this.#rejectUnrepeatable(undecided, departure, trackingOf)
-    if (this.#hasStalled(departure)) this.#rejectStalling(undecided, departure)
+    this.#rejectStalling(undecided, departure)
 
     const again = items.filter(({ command }) => !command.isSettled).map(detach)
     if (isQuitting && !retries.tail && again[0] && isQuit(again[0])) {
@@ -516,10 +520,22 @@ export class Delivery implements Stage {
     return isForMaster && this.#outage.silentMs >= limitMs
   }
 
+  /** A reply that ends a stall can come too late to prevent a failover, and its command would then be sent again. */
+  #endedSilence(): void {
+    const first = this.#options.redis.queues.inFlight.peekFront()
+    if (first && !blocks(first.command)) this.#noteStalled()
+  }
+
+  #noteStalled(): void {
+    const { redis, policy } = this.#options
+    const answered = new Set(policy.answered?.())
+    for (const { command } of redis.queues.in('in-flight')) if (!answered.has(command)) this.#stalled.add(command)
+  }
+
   #rejectStalling(items: readonly Item[], { isReplaced }: Departure): void {
-    const { connector, policy } = this.#options
+    const { connector } = this.#options
     const sent = items.map(({ command }) => command).filter(({ isSettled }) => !isSettled)
-    const unanswered = sent.filter((command) => !policy.wasAnswered?.(command))
+    const unanswered = sent.filter((command) => this.#stalled.has(command))
     const { culprit, suspects } = recordStall(unanswered, isReplaced || connector.watch.isMasterSuspected)
     const error = culprit && stallsMasters(culprit.name, mayHaveRun(culprit))
     for (const command of sent) if (error && runnerOf(command) === culprit) this.reject(command, error)

@@ -30,8 +30,8 @@ export interface RetryPolicy {
   connected(): void
   /** `isRestUnexecuted` means that the server has executed no command to which it has not replied. */
   lost(isRestUnexecuted: boolean): (command: Sendable) => Tracking
-  /** Whether the connection that was just lost has replied to a command whose reply was withheld. */
-  wasAnswered?(command: Sendable): boolean
+  /** The commands in flight to which the server has replied, and whose replies are being withheld. */
+  answered?(): readonly Sendable[]
   /** The client has ended, and the commands that still wait are about to be rejected. */
   ending?(): void
   /** Prepares a queued command to follow those that a lost connection has left behind. */

@@ -19,8 +19,11 @@ export class Outage {
     return this.#clock.now() - this.#activeAt
   }
 
-  active(): void {
+  /** Returns the length of the silence that has ended. */
+  active(): number {
+    const before = this.#activeAt
     this.#activeAt = this.#clock.now()
+    return this.#activeAt - before
   }
 
   /** `isReplyDue` means that a command was in flight which does not block. */

@@ -268,8 +268,8 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
     }
   }
 
-  wasAnswered(command: Doubted): boolean {
-    return command.doubt?.reply !== undefined
+  answered(): readonly Sendable[] {
+    return [...(this.#channel?.backlog ?? [])].filter(({ hasReply }) => hasReply).map(({ command }) => command)
   }
 
   keepsWaiting(command: Doubted): boolean {

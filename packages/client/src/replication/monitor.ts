@@ -66,10 +66,10 @@ export class ReplicationMonitor {
     return confirmedOffset(successors, connected)
   }
 
-  /** Whether one replica can confirm writes while another, which is up, has yet to follow. The former master does not count. */
+  /** Whether a replica that is up has yet to follow, so that it would lack the writes that another one confirms. The former master does not count. */
   isPartlyFollowed(following: readonly ConnectedReplica[]): boolean {
     const others = this.knownReplicas.withoutFormerMaster(this.#parts.clock.now())
-    return following.length > 0 && confirmedOffset(others, following) < 0
+    return others.filter(({ isDown }) => !isDown).length > 1 && confirmedOffset(others, following) < 0
   }
 
   /** Counts the master's online replicas that have acknowledged `offset`. */
