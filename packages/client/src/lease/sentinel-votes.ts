@@ -61,6 +61,11 @@ export class SentinelVotes implements SentinelWitness {
     return this.#counts.reached - this.#counts.needed + 1
   }
 
+  /** How many of the listed sentinels this process has never reached. */
+  get unreached(): number {
+    return Math.max(0, this.#counts.listed - this.#counts.reached)
+  }
+
   get shortage(): SentinelCounts | undefined {
     return this.enough < 1 ? this.#counts : undefined
   }

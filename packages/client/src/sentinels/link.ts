@@ -202,9 +202,9 @@ export class Link {
 
   #opened(client: SentinelClient, opened: Opened): void {
     if (this.#state.type === 'connecting') this.#state.cancel()
-    if (this.#failures > 0) this.#interruptedAt = this.#options.clock.now()
     this.#failures = 0
-    this.#upSince = this.#options.clock.now()
+    // Even a first connection may have waited out a partition.
+    this.#upSince = this.#interruptedAt = this.#options.clock.now()
     this.#state = { type: 'up', client, isSubscribed: opened.isSubscribed, cancel: () => {} }
     this.#scheduleBeat(client)
     this.#listener.up(opened)

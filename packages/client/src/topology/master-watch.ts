@@ -31,7 +31,7 @@ import { initialState, type Observation, type TopologyState, type View } from '.
 import type { Sentinels, World } from './surroundings.js'
 import { Suspicions } from './suspicions.js'
 import { Topology } from './topology.js'
-import { rulesOutFailover, trustMs } from './unseen-failover.js'
+import { type FailoverEvidence, rulesOutFailover, trustMs } from './unseen-failover.js'
 import { agreedIn, isMajority } from './views.js'
 
 /** The polling interval while there is no master or no quorum, no majority names the master, or a failover is under way. */
@@ -228,18 +228,20 @@ export class MasterWatch {
   mayHaveFailedOver(at: number): boolean {
     if (at < this.switchedAt) return true
     if (this.#policy.isolation === 'serve' || this.#isMasterNew) return false
-    // A process that has reached too few sentinels may have started in a partition. One of them can tell.
-    const isRelayed = this.#votes.shortage !== undefined
+    const { master, facts } = this
     const evidence = {
-      master: this.master,
+      master,
       views: this.#state.views,
-      contactWith: (sentinel: string) =>
-        isRelayed ? this.#peerContacts.of(sentinel) : this.#sentinels.contactWith(sentinel),
-      enough: isRelayed ? 1 : this.#votes.enough,
-      downAfterMs: this.facts.downAfterMs,
+      downAfterMs: facts.downAfterMs,
       suspectedAt: this.#suspectedAt,
     }
-    return this.isMasterSuspected || !rulesOutFailover(evidence, at)
+    const rulesOut = (enough: number, contactWith: FailoverEvidence['contactWith']): boolean =>
+      rulesOutFailover({ ...evidence, enough, contactWith }, at)
+    if (this.isMasterSuspected) return true
+    const { enough, unreached } = this.#votes
+    if (rulesOut(enough + unreached, (sentinel) => this.#sentinels.contactWith(sentinel))) return false
+    // A sentinel that this process has never reached may be beyond a partition. One that reaches its peers can tell.
+    return !(unreached > 0 && rulesOut(1, (sentinel) => this.#peerContacts.of(sentinel)))
   }
 
   /** Asks the sentinels if {@link mayHaveFailedOver} is about to need that. Their heartbeats usually suffice. */
@@ -248,7 +250,7 @@ export class MasterWatch {
     if (now < this.#nextRenewalAt) return
     this.#nextRenewalAt = now + RENEWAL_SHARE * trustMs(this.facts.downAfterMs)
     const answeredBy = this.#nextRenewalAt + this.#sentinels.longestRoundTripMs
-    const isInVain = this.isMasterSuspected || (this.isIsolated && !this.#votes.shortage)
+    const isInVain = this.isMasterSuspected || (this.isIsolated && this.#votes.unreached === 0)
     if (isInVain || !this.mayHaveFailedOver(answeredBy)) return
     this.#nextRenewalAt = answeredBy
     this.refresh()
@@ -548,7 +550,7 @@ export class MasterWatch {
   #updateKnownReplicas(): void {
     const { views } = this.#state
     const isDownForMost = (replica: Address): boolean =>
-      isMajority(this.#replicas.countDown(replica), views) ||
+      isMajority(this.#replicas.countDown(replica, views.keys()), views) ||
       [...views].some(([sentinel, { status }]) => status === 'live' && this.#peerContacts.holdsDown(sentinel, replica))
     this.replication.knownReplicas.update(this.master, this.replicas, this.#world.clock.now(), isDownForMost)
   }

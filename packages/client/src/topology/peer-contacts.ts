@@ -21,8 +21,8 @@ export class PeerContacts {
     const { peerSilencesMs = [], downAfterMs, replicas } = answer
     const silent = peerSilencesMs.filter((ms) => ms > trustMs(downAfterMs)).length
     const before = this.#reports.get(sentinel)
-    // Nothing shows what happened before the first answer, and a new process must not wait for every replica that is down.
-    const since = before ? (before.contact?.since ?? now) : -Infinity
+    // A new process must not wait for every replica that is down. A sentinel that it reaches later may have been cut off.
+    const since = this.#reports.size === 0 ? -Infinity : (before?.contact?.since ?? now)
     const down = replicas.filter(({ record }) => Number(record['s-down-time']) >= SPREAD_MS)
     this.#reports.set(sentinel, {
       contact: silent < neededToLead(answer) ? { since, until: now } : undefined,

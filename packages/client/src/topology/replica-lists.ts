@@ -36,11 +36,15 @@ export class ReplicaLists {
       })
   }
 
-  /** How many sentinels hold a replica down. `announced` is its address before `natMap`. */
-  countDown(announced: Address): number {
+  /**
+   * How many of these sentinels hold a replica down. `announced` is its address before `natMap`. The list of an address that has
+   * turned out to be another's alias must not count again.
+   */
+  countDown(announced: Address, sentinels: Iterable<string>): number {
     const isIt = ({ record }: Replica): boolean =>
       record.ip === announced.host && Number(record.port) === announced.port
-    return [...this.#lists.values()].filter((list) => list.some((replica) => isIt(replica) && !mayBeUp(replica))).length
+    return [...sentinels].filter((sentinel) => this.#lists.get(sentinel)?.some((one) => isIt(one) && !mayBeUp(one)))
+      .length
   }
 
   /** What it said stands until another one has answered. */
