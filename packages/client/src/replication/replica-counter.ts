@@ -116,10 +116,10 @@ export class ReplicaCounter {
       if (this.#client) warnWithoutRole()
       const reached = Number(reply)
       const isEverywhere = (): boolean => reached >= this.#known.filter(({ isGone }) => !isGone).length
-      return remember(
-        this.#unlessPartitioned({ required: replicasFor(count, this.#known), reached }, isEverywhere),
-        reply,
-      )
+      const result = this.#unlessPartitioned({ required: replicasFor(count, this.#known), reached }, isEverywhere)
+      // This WAIT has returned before the other replicas could acknowledge, so nothing shows yet that they are stuck.
+      const isCatchingUp = result.isVouchedFor !== undefined && reached >= wanted
+      return remember(isCatchingUp ? { ...result, isCatchingUp } : result, reply)
     }
     if (!isIdentifying) return { commands: [wait], read: ([reply]) => unidentified(reply) }
     const sentAt = this.#clock.now()
