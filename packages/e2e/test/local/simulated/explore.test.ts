@@ -34,6 +34,10 @@ describe('explore --simulate', { timeout: 900_000 }, () => {
     ['the leader forgets a promotion that it has announced to a frozen client', '83273853'],
     ['a partition ends while the client backs off from every sentinel', '83273678'],
     ['a slow script could stall the new master before its last replica follows', '1064 --durable true --hooks'],
+    ['a slow script replies just too late to prevent a failover', '104000138 --durable true'],
+    ['a process reaches a second sentinel as a partition ends', '104000074 --durable true'],
+    ['a load balancer leads to a sentinel that has already been heard', '104000176 --durable true'],
+    ['a worker disconnects as its job arrives', '104000084 --durable true'],
     ['a process disconnects while its read of a replaced master is held', '3088 --durable true'],
   ])('passes when %s', async ([, args]) => {
     expect(await explore('--simulate', '--seeds', ...args.split(' '))).toContain('1 of 1 schedules passed')

@@ -41,6 +41,10 @@ const isInterruptedWait = (recording: Recording, { traffic, issuedAt, settled }:
 const hasStalledTwice = (recording: Recording, call: Rejected): boolean =>
   call.traffic === 'eval' && call.settled.message.includes('stopped replying') && replacedDuring(recording, call) >= 2
 
+/** The master and its replica can be lost together with a new process's marker, which alone shows what has run. */
+const hasLostMarker = (recording: Recording, { settled }: Rejected): boolean =>
+  settled.message.includes('marker key is missing') && !hasOneFaultAtATime(recording)
+
 /** A call may end uncertain, or at its limit, only if it waited for as long as it could and the cluster had not recovered. */
 const givenUp = (recording: Recording, rejected: readonly Rejected[], { timeoutMs }: Durability): readonly string[] => {
   const recovered = recoveredAt(recording)
@@ -50,8 +54,8 @@ const givenUp = (recording: Recording, rejected: readonly Rejected[], { timeoutM
     const limit = issuedAt + timeoutMs - TIMER_ROUNDING_MS
     const hasWaited = settled.at >= Math.min(limit, closedAt)
     if (settled.outcome === 'executed' || !(hasWaited || isUncertainWrite(call))) return []
-    if (hasWaited ? recovered > limit : isInterruptedWait(recording, call) || hasStalledTwice(recording, call))
-      return []
+    const isExplained = [isInterruptedWait, hasStalledTwice, hasLostMarker].some((cause) => cause(recording, call))
+    if (hasWaited ? recovered > limit : isExplained) return []
     const what = settled.outcome === 'unknown' ? 'uncertain' : 'timed out'
     const why = hasWaited
       ? `although the cluster had recovered after ${Math.round(recovered - issuedAt)} ms`
