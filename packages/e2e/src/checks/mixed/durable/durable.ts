@@ -41,9 +41,8 @@ const isInterruptedWait = (recording: Recording, { traffic, issuedAt, settled }:
 const hasStalledTwice = (recording: Recording, call: Rejected): boolean =>
   call.traffic === 'eval' && call.settled.message.includes('stopped replying') && replacedDuring(recording, call) >= 2
 
-/** The master and its replica can be lost together with a new process's marker, which alone shows what has run. */
-const hasLostMarker = (recording: Recording, { settled }: Rejected): boolean =>
-  settled.message.includes('marker key is missing') && !hasOneFaultAtATime(recording)
+/** A failover that may lose writes can also lose a new process's marker or consumer group. */
+const followsFromLoss = ({ settled }: Rejected): boolean => /marker key is missing|^NOGROUP /.test(settled.message)
 
 /** A call may end uncertain, or at its limit, only if it waited for as long as it could and the cluster had not recovered. */
 const givenUp = (recording: Recording, rejected: readonly Rejected[], { timeoutMs }: Durability): readonly string[] => {
@@ -54,7 +53,7 @@ const givenUp = (recording: Recording, rejected: readonly Rejected[], { timeoutM
     const limit = issuedAt + timeoutMs - TIMER_ROUNDING_MS
     const hasWaited = settled.at >= Math.min(limit, closedAt)
     if (settled.outcome === 'executed' || !(hasWaited || isUncertainWrite(call))) return []
-    const isExplained = [isInterruptedWait, hasStalledTwice, hasLostMarker].some((cause) => cause(recording, call))
+    const isExplained = isInterruptedWait(recording, call) || hasStalledTwice(recording, call)
     if (hasWaited ? recovered > limit : isExplained) return []
     const what = settled.outcome === 'unknown' ? 'uncertain' : 'timed out'
     const why = hasWaited
@@ -90,7 +89,7 @@ export const judgeDurable = (
         : droppedElements(recording).map(
             ({ value }) => `queue element ${value} was popped, but no consumer received it`,
           ),
-      givenUp: givenUp(recording, rejected, durability),
+      givenUp: givenUp(recording, mayLose ? rejected.filter((call) => !followsFromLoss(call)) : rejected, durability),
       wrongReplies: wrongReplies(recording),
       staleReads: mayLose ? [] : staleReads(recording),
       replacedMaster: replacedMaster(recording),
