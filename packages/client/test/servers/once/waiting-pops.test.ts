@@ -287,23 +287,26 @@ it('a pool emits the report of one of its connections', async () => {
   })
 })
 
-it('disconnect() reports a waiting pop only if the server is slow to end the connection', async () => {
-  const stop = async (redis: Redis, isSilent: boolean) => {
+describe.each(['blpop k 0', 'bzpopmin k 0'])('disconnect() during %s', (line) => {
+  const stop = async (disconnectTimeout: number, meanwhile?: () => Promise<unknown>) => {
+    const redis = await program({ natMap: undefined, disconnectTimeout })
     const events: PopUncertainEvent[] = []
     redis.on('pop-uncertain', (event) => events.push(event))
-    const { answer } = await waiting(redis, 'blpop k 0')
-    if (isSilent) await stage.cluster.pause(stage.cluster.master)
-    const since = performance.now()
+    const { answer } = await waiting(redis, line)
+    await meanwhile?.()
     redis.disconnect()
     const outcome = await answer
-    const tookMs = performance.now() - since
-    if (isSilent) await stage.cluster.resume(stage.cluster.master)
-    expect(outcome).toBe('Connection unknown')
     await setImmediate()
-    return { events, tookMs }
+    return [outcome, events.length]
   }
-  const options = { durable: true, natMap: undefined }
-  const { events, tookMs } = await stop(await stage.client(options), false)
-  if (tookMs < 100) expect(events).toEqual([])
-  expect((await stop(await stage.client({ ...options, disconnectTimeout: 50 }), true)).events).toHaveLength(1)
+
+  it('shows that the pop has taken nothing', async () => {
+    expect(await stop(20_000)).toEqual(['Connection not-executed', 0])
+  })
+
+  it('reports the pop if the server is silent', async () => {
+    const { cluster } = stage
+    const stopped = await stop(50, () => cluster.pause(cluster.master)).finally(() => cluster.resume(cluster.master))
+    expect(stopped).toEqual(['Connection unknown', 1])
+  })
 })
