@@ -14,6 +14,8 @@ const SCRIPTS = 'eval evalsha fcall'
 const READ_ONLY_SCRIPTS = 'eval_ro evalsha_ro fcall_ro'
 const MESSAGES = 'publish spublish'
 const HARMLESS = 'auth client command echo hello info ping pubsub quit role subscribe time'
+/** These are quick too, although a batch has to treat them with care. */
+const QUICK = 'lpush rpush lpushx rpushx lpop rpop lmove rpoplpush zadd zincrby zscore xadd xlen unlink select watch'
 const SCANS = 'scan hscan sscan zscan'
 
 type Words<Text> = Text extends `${infer First} ${infer Rest}` ? First | Words<Rest> : Text
@@ -301,7 +303,7 @@ const describe = (givenName: string): Spec => {
     isHarmless: isIn(HARMLESS),
     isServerLocal: isIn(SERVER_LOCAL),
     isExpensive: isModule || name.startsWith('georadius') || isIn(EXPENSIVE),
-    isQuick: isIn(BATCHING.fast ?? '', BATCHING.timed ?? '', HARMLESS, 'lpush rpush zadd zincrby select watch'),
+    isQuick: isIn(BATCHING.fast ?? '', BATCHING.timed ?? '', HARMLESS, QUICK),
     isModule,
     cache,
     changedKeys: cache === 'none' || cache?.startsWith('reads') ? 0 : changedKeys,
