@@ -12,14 +12,19 @@ const showsData = ({ traffic, value, settled }: Acknowledged): boolean =>
 export const replacedMaster: Rule = (recording) => {
   if (recording.run.client.failover.isolation === 'serve') return []
   const failovers = failoversIn(recording)
+  const raised = recording.evidence.filter((line) => line.kind === 'played').filter(({ type }) => type === 'raise')
   return failovers.flatMap(({ master, selectedAt, promoted, adoptedAt }) => {
     if (promoted === undefined) return []
     const from = Math.max(promoted.at + ANNOUNCEMENT_MS, adoptedAt)
-    const until = failovers.find((next) => next.candidate === master && next.selectedAt > selectedAt)?.selectedAt
+    const promotions = [
+      ...failovers.filter(({ candidate }) => candidate === master).map((next) => next.selectedAt),
+      ...raised.filter(({ on }) => on.includes(master)).map(({ at }) => at),
+    ]
+    const until = Math.min(...promotions.filter((at) => at > selectedAt))
     return recording.calls
       .filter(isAcknowledged)
       .filter(showsData)
-      .filter(({ issuedAt, settled }) => issuedAt > from && settled.at < (until ?? Infinity))
+      .filter(({ issuedAt, settled }) => issuedAt > from && settled.at < until)
       .filter(({ settled }) => nodeAt(recording, settled.server) === master)
       .map(
         ({ traffic, id, issuedAt }) =>
