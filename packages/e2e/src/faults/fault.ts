@@ -1,5 +1,5 @@
+import type { WorkerName } from '../base/worker-names.js'
 import type { Activity } from '../clusters/activity.js'
-import type { WorkerName } from '../recording/format.js'
 
 /** A sentinel by its number, from 0 up. */
 export type SentinelName = `sentinel-${number}`

@@ -1,3 +1,4 @@
+import type { WorkerName } from '../base/worker-names.js'
 import type { ClusterEvent } from '../clusters/events.js'
 import type { PauseReport } from '../clusters/local/pauses.js'
 import type { NamedAddress, NodeSample } from '../clusters/sample.js'
@@ -102,27 +103,6 @@ export type Traffic =
   | 'publish'
   | 'durable'
   | 'forgotten'
-
-/** The workers of a plan that names none. */
-export const DEFAULT_WORKERS = [
-  'set',
-  'incr',
-  'own-writes',
-  'forgotten',
-  'burst',
-  'pipeline',
-  'multi',
-  'watch',
-  'script',
-  'durable',
-  'queues',
-  'streams',
-  'messages',
-] as const
-
-export type WorkerName = (typeof DEFAULT_WORKERS)[number] | 'arrivals' | 'pcall' | 'reader'
-
-export const WORKER_NAMES: readonly WorkerName[] = [...DEFAULT_WORKERS, 'arrivals', 'pcall', 'reader']
 
 export interface TrafficSettings {
   readonly workers: readonly WorkerName[]

@@ -1,6 +1,7 @@
 import { Random } from '../../../base/random.js'
+import { WORKER_NAMES } from '../../../base/worker-names.js'
 import { awaitsChoice, type Fault, needsHooks } from '../../../faults/fault.js'
-import { CLASSES, type ScheduleClass, type TrafficSettings, WORKER_NAMES } from '../../../recording/format.js'
+import { CLASSES, type ScheduleClass, type TrafficSettings } from '../../../recording/format.js'
 import { drawPlanOfClass } from './draw.js'
 import { drawTrigger } from './draw-single.js'
 import { TROUBLES } from './faults-of-class.js'

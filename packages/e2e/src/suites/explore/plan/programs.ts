@@ -1,6 +1,6 @@
 import { Random } from '../../../base/random.js'
+import type { WorkerName } from '../../../base/worker-names.js'
 import { STOPS, stopsClock } from '../../../faults/fault.js'
-import type { WorkerName } from '../../../recording/format.js'
 import { ELECTION_MS } from './draw-lossy.js'
 import type { Plan, Step } from './plan.js'
 

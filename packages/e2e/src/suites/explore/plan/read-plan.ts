@@ -14,6 +14,7 @@ import {
   validate,
 } from '../../../base/schema.js'
 import { parseJson, readText } from '../../../base/text-file.js'
+import { WORKER_NAMES } from '../../../base/worker-names.js'
 import { ACTIVITIES } from '../../../clusters/activity.js'
 import {
   durationOf,
@@ -26,7 +27,7 @@ import {
   stopsClock,
 } from '../../../faults/fault.js'
 import { TRIGGER_EVENTS, type Trigger } from '../../../faults/triggers.js'
-import { ALL_CLASSES, type ClusterSettings, type TrafficSettings, WORKER_NAMES } from '../../../recording/format.js'
+import { ALL_CLASSES, type ClusterSettings, type TrafficSettings } from '../../../recording/format.js'
 import { CLIENT, CLUSTER, MAX_TIMER_MS } from '../../../recording/schemas.js'
 import type { Plan, Step } from './plan.js'
 

@@ -1,7 +1,7 @@
 import { Random } from '../../../base/random.js'
+import { DEFAULT_WORKERS } from '../../../base/worker-names.js'
 import { ACTIVITIES } from '../../../clusters/activity.js'
 import type { FaultOf } from '../../../faults/fault.js'
-import { DEFAULT_WORKERS } from '../../../recording/format.js'
 import { withSmallBatch } from './draw-simulated.js'
 import type { Plan, Step } from './plan.js'
 

@@ -1,5 +1,6 @@
 import { Pace } from '../../../base/pace.js'
-import type { Traffic, WorkerName } from '../../../recording/format.js'
+import type { WorkerName } from '../../../base/worker-names.js'
+import type { Traffic } from '../../../recording/format.js'
 import type { SwitchmasterWorkerContext, Worker, WorkerContext } from '../context.js'
 import { arrivals, burst, durable, multi, pipeline, protectedScript, script, watch } from './lists.js'
 import { blpop, brpoplpush, producers } from './queues.js'

@@ -42,7 +42,7 @@ export const SIMULATED_DEFECTS: readonly SimulatedDefect[] = [
     class: 'single',
     flags: ['--durable', 'true'],
     found: /the slow script \d+ stalled \d+ masters/,
-    changes: [{ file: 'delivery/delivery.js', replace: 'if (this.#hasStalled(departure))', by: 'if (false)' }],
+    changes: [{ file: 'delivery/delivery.js', replace: 'this.#rejectStalling(undecided, departure);', by: ';' }],
   },
   {
     name: 'a process that starts in a partition trusts a single replica',
@@ -72,6 +72,6 @@ export const SIMULATED_DEFECTS: readonly SimulatedDefect[] = [
     class: 'single',
     flags: ['--durable', 'true'],
     found: /took job \d+, which was neither delivered nor reported/,
-    changes: [{ file: 'once/exactly-once.js', replace: 'this.#handOverTaken(entries);', by: ';' }],
+    changes: [{ file: 'once/exactly-once.js', replace: 'this.#parts.redis.answer(command, command.taken);', by: ';' }],
   },
 ]
