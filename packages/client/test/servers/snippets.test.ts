@@ -6,6 +6,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest'
 import { type LocalCluster, startLocal } from '../../../e2e/src/index.js'
 import { ROOT } from '../../../e2e/test/local/installed.js'
 import { blockWith } from '../../../e2e/test/local/typed.js'
+import { rulesOf } from './credentials/acl-page.js'
 import { placeOf } from './support.js'
 
 /** Other tests run the programs of these pages. */
@@ -52,6 +53,9 @@ it.each(snippets)('$page: $code', async ({ code }) => {
 
 it("the README's example runs unchanged in both of its environments", async () => {
   await using servers = await startLocal({ recommended: true, password: 'secret', sentinelPassword: 'secret' })
+  for (const node of servers.nodes) await servers.command(node, 'ACL', 'SETUSER', 'program', ...rulesOf('program'))
+  for (const sentinel of servers.sentinels)
+    await servers.command(sentinel, 'ACL', 'SETUSER', 'listener', ...rulesOf('listener'), 'resetpass', '>other')
   await using laptop = await startLocal({ replicas: 0, sentinels: 1 })
   const commands = blockWith('README.md', 'node app.mjs')
     .replace('localhost:6379', `${laptop.master.host}:${laptop.master.port}`)

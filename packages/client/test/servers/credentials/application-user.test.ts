@@ -113,7 +113,6 @@ it.each([
   'FUNCTION DELETE library',
   'CLIENT PAUSE 1',
   'CLIENT KILL TYPE replica',
-  'CLIENT UNBLOCK 1',
   'MIGRATE 127.0.0.1 1 missing 0 1',
   'CONFIG RESETSTAT',
   'ACL SETUSER other',

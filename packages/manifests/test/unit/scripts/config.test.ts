@@ -35,8 +35,8 @@ const environment = (podName: string, more: Readonly<Record<string, string>> = {
   ...more,
 })
 
-const REDIS = ['lib', 'own-settings', 'redis-conf']
-const SENTINEL = ['lib', 'redis-conf', 'core-discovery', 'sentinel-state']
+const REDIS = ['lib', 'own-settings', 'pod-users', 'redis-conf']
+const SENTINEL = ['lib', 'pod-users', 'redis-conf', 'core-discovery', 'sentinel-state']
 
 describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('in %s', (_, command) => {
   const linesOf = (parts: readonly string[], text: string, env: Record<string, string>): string[] =>
