@@ -4,6 +4,7 @@ import { tail } from '../../../../e2e/src/base/text.js'
 import type { ClusterNode } from '../../../../e2e/src/clusters/cluster.js'
 import type { ServerProcess } from '../../../../e2e/src/clusters/local/server-process.js'
 import { writeFiller } from '../../../../e2e/src/clusters/local/slow-data.js'
+import { aclUsers } from '../../../../e2e/src/clusters/local/users.js'
 import type { Expectation, NodeState, Outcome } from './compare.js'
 import type { Deployment, Layout, Variant } from './deployment.js'
 import { Hosts } from './hosts.js'
@@ -31,6 +32,12 @@ export interface Run extends Outcome {
 const NOT_COMPARED =
   /^(bind|port|dir|(replica|slave)(of|-announce-ip|-announce-port)|replica-ignore-disk-write-errors)$/
 
+const SHIPPED_USERS = [...aclUsers('redis').keys()]
+
+/** A pod declares every shipped user, and disables those that have no password. Nobody can log in as them. */
+const isUnusedShippedUser = (line: string): boolean =>
+  SHIPPED_USERS.some((name) => line.startsWith(`user ${name} off `))
+
 const stateOf = async (cluster: Deployment, node: ClusterNode): Promise<NodeState> => {
   const data: Record<string, number> = {}
   for (const key of (await cluster.ask(node, 'KEYS', '*')) as string[]) {
@@ -41,9 +48,10 @@ const stateOf = async (cluster: Deployment, node: ClusterNode): Promise<NodeStat
   const pairs = config.flatMap((name, index) =>
     index % 2 || NOT_COMPARED.test(name) ? [] : [[name, config[index + 1]]],
   )
-  const users = String(await cluster.ask(node, 'ACL', 'USERS'))
+  const lines = ((await cluster.ask(node, 'ACL', 'LIST')) as string[]).filter((line) => !isUnusedShippedUser(line))
+  const users = String(lines.map((line) => line.split(' ')[1]))
   // Redis adds this default flag when it loads a saved user.
-  const acl = String(await cluster.ask(node, 'ACL', 'LIST')).replaceAll(' sanitize-payload', '')
+  const acl = String(lines).replaceAll(' sanitize-payload', '')
   return { data, settings: { ...Object.fromEntries(pairs), users, acl } }
 }
 

@@ -123,9 +123,11 @@ test('with TLS, a user who may not hear of removals still gets a connection for 
   const sentinel = cluster.sentinels[0] as ServerProcess
   await expect.poll(() => connectionsTo(master), SOON).toBe(1)
   await sentinel.ask('ACL', 'SETUSER', 'default', 'resetchannels', '&+*', '&-failover-*', '&__sentinel__:hello')
+  // The sentinel closes the subscription for mymaster, which has a channel that is now forbidden.
+  await expect.poll(() => connectionsTo(master), SOON).toBe(0)
   await sentinel.ask('SENTINEL', 'MONITOR', 'other', master.host, master.port, 1)
-  await expect.poll(() => sentinel.ask('CLIENT', 'LIST'), SOON).toMatch(/( sub=2 .*){2}/s)
-  await expect.poll(() => connectionsTo(master), SOON).toBe(2)
+  await expect.poll(() => sentinel.ask('CLIENT', 'LIST'), SOON).toContain(' sub=2 ')
+  await expect.poll(() => connectionsTo(master), SOON).toBe(1)
 })
 
 test('of two masters that are moved at the same moment, the hook pauses and announces both', async () => {
