@@ -48,6 +48,9 @@ const withWholePipeline = (items: readonly Item[], least: number): number => {
   return count
 }
 
+/** A rejected QUIT would leave the client open, and its process running. So it only waits for the commands before it. */
+const endsClient = ({ command, stream }: Item): boolean => stream === undefined && specOf(command).name === 'quit'
+
 const inThisContext = <T>(work: () => T): T => work()
 
 /**
@@ -99,7 +102,8 @@ export class Gate {
 
   /** Sends a command, or holds it if the gate is closed. */
   pass(command: Sendable, stream: unknown): unknown {
-    return this.#admit({ command, stream }, this.#parts.failover)
+    const item = { command, stream }
+    return this.#admit(item, this.isClosed && endsClient(item) ? NO_LIMITS : this.#parts.failover)
   }
 
   /** Puts commands that were written before ahead of everything that is held, each for its own database. */
@@ -186,7 +190,7 @@ export class Gate {
     if (!this.isClosed) return send(command, stream)
     const kind = this.#kindOf(command)
     if (this.#goesAhead(command, stream, kind)) return send(command, stream)
-    if (this.#state.type === 'refusing' && !this.#outwaits(command, this.#held.commands > 0)) {
+    if (this.#state.type === 'refusing' && !this.#outwaits(item, this.#held.commands > 0)) {
       reject(command, quorumLost())
       return command.promise
     }
@@ -245,8 +249,8 @@ export class Gate {
       let hasLostSelect = false
       for (const [index, item] of items.entries()) {
         const { command, stream } = item
-        if (!hasLostSelect && (index >= count || this.#goesAhead(command, stream, this.#kindOf(command))))
-          this.#readmit([item])
+        const goesOn = !hasLostSelect && (index >= count || this.#goesAhead(command, stream, this.#kindOf(command)))
+        if (goesOn || endsClient(item)) this.#readmit([item])
         else {
           reject(command, error())
           hasLostSelect ||= selectedBy(command) !== undefined
@@ -299,14 +303,17 @@ export class Gate {
     const items = this.#held.take()
     const keepsAny = items.some(({ command }) => policy.keepsWaiting(command))
     for (const item of items) {
-      if (this.#outwaits(item.command, keepsAny)) this.#readmit([item])
+      if (this.#outwaits(item, keepsAny)) this.#readmit([item])
       else reject(item.command, why())
     }
   }
 
   /** A command that goes on waiting needs the SELECT commands around it. */
-  #outwaits(command: Sendable, keepsAny: boolean): boolean {
-    return this.#parts.policy.keepsWaiting(command) || (keepsAny && selectedBy(command) !== undefined)
+  #outwaits(item: Item, keepsAny: boolean): boolean {
+    const { command } = item
+    return (
+      this.#parts.policy.keepsWaiting(command) || endsClient(item) || (keepsAny && selectedBy(command) !== undefined)
+    )
   }
 
   #enter(state: GateState): void {

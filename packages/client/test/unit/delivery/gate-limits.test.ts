@@ -116,6 +116,17 @@ describe("isolation: 'fence'", () => {
     expect(place.clock.timers).toBe(0)
   })
 
+  it('sends QUIT once the writes before it are rejected, also if they fill the buffer', async () => {
+    const place = new Place({ isolation: 'fence', fenceTimeoutMs: 300, maxHeldCommands: 1 })
+    place.gate.update(ISOLATED)
+    const held = place.issue('set a 1')
+    place.issue('quit')
+    expect(place.sent).toEqual([])
+    place.clock.advance(300)
+    expect(codeOf(await outcomeOf(held))).toBe('QUORUM_LOST')
+    expect(place.sent).toEqual(['quit'])
+  })
+
   it('lets them go where the majority is back in time, and does nothing unless asked for', () => {
     const place = new Place({ isolation: 'fence' })
     place.gate.update(ISOLATED)
