@@ -2,6 +2,7 @@ import type { Call } from '../../../recording/format.js'
 import { type Acknowledged, isAcknowledged, type Recording, type Rule } from '../../../recording/read.js'
 import { failoversIn } from '../loss-rules/failovers.js'
 import { ANNOUNCEMENT_MS } from '../loss-rules/limits.js'
+import { isLastPop } from '../loss-rules/missing.js'
 import { nodeAt } from '../notifications.js'
 
 /** A wait that has timed out says only that nothing was delivered, and a message leaves nothing in the data. */
@@ -24,6 +25,7 @@ export const replacedMaster: Rule = (recording) => {
     return recording.calls
       .filter(isAcknowledged)
       .filter(showsData)
+      .filter((call) => !isLastPop(recording, call))
       .filter(({ issuedAt, settled }) => issuedAt > from && settled.at < until)
       .filter(({ settled }) => nodeAt(recording, settled.server) === master)
       .map(

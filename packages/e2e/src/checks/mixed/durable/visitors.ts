@@ -1,7 +1,7 @@
-import type { Call, Durability } from '../../../recording/format.js'
+import type { Durability } from '../../../recording/format.js'
 import type { Recording, Rule } from '../../../recording/read.js'
 import { order, repeated, whole, wrongClaims } from '../consistency.js'
-import { missingWrites, poppedBy } from '../loss-rules/missing.js'
+import { isAfterStop, isLastPop, missingWrites, poppedBy } from '../loss-rules/missing.js'
 import { exits, settled, unhandled } from '../termination.js'
 import type { RuleId, Violations } from '../verdict.js'
 import { judgeDurable } from './durable.js'
@@ -27,12 +27,9 @@ const droppedJobs: Rule = ({ calls, reports, final: { contents } }) => {
 }
 
 const judgeVisitor = (recording: Recording, durability: Durability): Violations => {
-  const stoppedAt = recording.reports.find((report) => report.kind === 'closed')?.issuedAt ?? Infinity
-  const isAfterStop = ({ settled }: Call): boolean => 'at' in settled && settled.at >= stoppedAt
-  // A stopping worker gets its job before a replica has confirmed the pop.
-  const missing = missingWrites(recording).filter((call) => !(isAfterStop(call) && poppedBy(call)))
+  const missing = missingWrites(recording).filter((call) => !isLastPop(recording, call))
   // The stop may reject any call, so no time limit applies to those.
-  const calls = recording.calls.filter((call) => !(isAfterStop(call) && call.settled.how === 'rejected'))
+  const calls = recording.calls.filter((call) => !(call.settled.how === 'rejected' && isAfterStop(recording, call)))
   const { rules, figures } = judgeDurable({ ...recording, calls }, durability, missing)
   return {
     ...rules,

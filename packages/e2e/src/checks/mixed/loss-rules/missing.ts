@@ -9,6 +9,14 @@ export const poppedBy = ({ traffic, settled }: Call): string | undefined => {
   return traffic === 'brpoplpush' ? String(settled.answer) : undefined
 }
 
+/** Whether a call has ended after its process began to stop. */
+export const isAfterStop = ({ reports }: Recording, { settled }: Call): boolean =>
+  'at' in settled && settled.at >= (reports.find((report) => report.kind === 'closed')?.issuedAt ?? Infinity)
+
+/** A stopping worker gets its job before the pop is confirmed. The reply bypasses ioredis, so its server is not recorded. */
+export const isLastPop = (recording: Recording, call: Call): boolean =>
+  poppedBy(call) !== undefined && isAfterStop(recording, call)
+
 /** Pops that a failover has undone: an element was returned more often than the final data shows it removed. */
 const undonePops = ({ run, calls, final }: Recording): readonly Acknowledged[] => {
   const elements = countElements(final.contents)
