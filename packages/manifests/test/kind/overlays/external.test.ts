@@ -14,9 +14,11 @@ secretGenerator: [{ name: redis-auth, literals: [password=secret, sentinel-passw
 generatorOptions: { disableNameSuffixHash: true }
 patches:
   - target: { kind: Service, labelSelector: switchmaster.dev/external }
-    patch: '[{ op: replace, path: /spec/loadBalancerSourceRanges, value: [0.0.0.0/0] }]'
+    patch: |
+      - { op: replace, path: /spec/loadBalancerSourceRanges, value: [0.0.0.0/0] }
   - target: { kind: NetworkPolicy, name: redis-external }
-    patch: '[{ op: replace, path: /spec/ingress/0/from, value: [{ ipBlock: { cidr: 0.0.0.0/0 } }] }]'
+    patch: |
+      - { op: replace, path: /spec/ingress/0/from, value: [{ ipBlock: { cidr: 0.0.0.0/0 } }] }
 `
 
 test('external: a program outside of Kubernetes writes, and follows a switchover', async () => {

@@ -32,7 +32,8 @@ components: [${kustomize}/components/join, ${kustomize}/components/kind, ${kusto
 configMapGenerator: [{ name: redis-config, behavior: merge, literals: ["join=${service}:26379"] }]
 patches:
   - target: { kind: NetworkPolicy, name: redis-join }
-    patch: '[{ op: replace, path: /spec/ingress/0/from, value: [{ podSelector: {} }] }]'
+    patch: |
+      - { op: replace, path: /spec/ingress/0/from, value: [{ podSelector: {} }] }
 `
 
 /** As `switchmaster switchover --to` does it. */
