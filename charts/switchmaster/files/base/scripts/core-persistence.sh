@@ -30,7 +30,7 @@ use_data_settings() {
   case $data_persistence/$REPLY in aof/[Aa]*) data_is_synchronous=yes ;; *) data_is_synchronous='' ;; esac
 }
 
-# stat_files FORMAT aof|rdb|rewrite|pending: prints a line for each file of that kind. The times of %y and %z can be compared as text.
+# stat_files FORMAT aof|rdb|rewrite|pending|appended: prints a line for each file of that kind. The times of %y and %z sort as text.
 stat_files() {
   local format="$1" parts="$data_folder/$data_aof_folder/$data_aof"
   case $2 in
@@ -41,6 +41,7 @@ stat_files() {
       ;;
     rewrite) set -- "$data_folder"/temp-rewriteaof-*.aof ;;
     pending) set -- "$data_folder/$data_aof_folder/temp-$data_aof.incr" ;;
+    appended) set -- "$parts".*.incr.aof "$data_folder/$data_aof_folder/temp-$data_aof.incr" ;;
     *) set -- "$data_folder/$data_rdb" ;;
   esac
   TZ=UTC0 stat -L -c "$format" "$@" 2>/dev/null

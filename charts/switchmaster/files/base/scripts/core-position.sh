@@ -2,33 +2,45 @@
 # How current a node's files are. An AOF holds no replication offset, so one is recorded beside it while the server runs.
 # This is a part of core-data.sh.
 #
-# The state file "alive" holds SINCE ROLE HISTORY OFFSET AOF-SIZE. HISTORY is a replication id, and SINCE the Unix time at which the node
-# first had it. With the role "empty", the node has no data, and the position is its master's when it began to copy that.
+# The state file "alive" holds SINCE ROLE HISTORY OFFSET AOF-SIZE TAIL-SIZE. HISTORY is a replication id, and SINCE the Unix time at which
+# the node first had it. With the role "empty", the node had no data, and the position is its master's when it began to copy that.
+# TAIL-SIZE is that of tail_size if a rewrite or a first sync is about to replace the AOF, and otherwise "-".
 
-position_since=0 position_role='' position_history='' position_offset=0 position_size=0
+position_since=0 position_role='' position_history='' position_offset=0 position_size=0 position_tail=-
 
 read_position() {
   read_line "$STATE_DIR/alive"
-  # shellcheck disable=SC2086 # five words, or none
+  # shellcheck disable=SC2086 # six words, or none
   set -- $REPLY
-  [ $# = 5 ] || set -- 0 slave - 0 0
-  position_since=$1 position_role=$2 position_history=$3 position_offset=$4 position_size=$5
+  [ $# = 6 ] || set -- 0 slave - 0 0 -
+  position_since=$1 position_role=$2 position_history=$3 position_offset=$4 position_size=$5 position_tail=$6
 }
 
 # write_position: overwrites the file in place, which needs no room on the disk.
 write_position() {
-  printf '%-120s\n' "$position_since $position_role $position_history $position_offset $position_size" 1<>"$STATE_DIR/alive"
+  printf '%-120s\n' "$position_since $position_role $position_history $position_offset $position_size $position_tail" 1<>"$STATE_DIR/alive"
 } 2>/dev/null
+
+# tail_size: prints the size of the AOF's newest part, the only one that outlasts a rewrite. Redis 6.2 has no parts, and gives "-".
+tail_size() { stat_files '%y %n %s' appended | LC_ALL=C sort | awk '{ size = $NF } END { print NR ? size : "-" }'; }
+
+# has_confirmed_writes: a replica confirms writes as soon as its first sync has ended, a moment before that is recorded. Its files show
+# both: the sync replaces the AOF's first part, and the writes follow.
+has_confirmed_writes() {
+  [ "$data_persistence" = aof ] && [ -z "$data_incomplete" ] && [ ! -e "$data_folder/$data_aof_folder/$data_aof.1.incr.aof" ] || return 1
+  case $(tail_size) in - | 0) return 1 ;; esac
+}
 
 # record_position: reads any number of INFO replies, and records each in which the server is a master or replicates.
 record_position() {
-  local cr field value loading=0 size=0 buffered=0 role='' link='' replicas=0 history='' before
+  local cr field value loading=0 size=0 buffered=0 rewriting=0 role='' link='' replicas=0 history='' before
   cr=$(printf '\r')
   read_position
   while IFS=: read -r field value; do
     value=${value%"$cr"}
     case $field in
       loading) loading=$value size=0 buffered=0 link='' ;;
+      aof_rewrite_in_progress) rewriting=$value ;;
       aof_current_size) size=$value ;;
       aof_buffer_length) buffered=$value ;;
       role) role=$value ;;
@@ -37,15 +49,16 @@ record_position() {
       master_replid) history=$value ;;
       master_repl_offset)
         case $loading/$role/$link in 0/master/* | 0/slave/up) ;; *) continue ;; esac
-        before="$position_role $position_history $position_size"
+        before="$position_role $position_history $position_size $position_tail"
         # A master that is cut off also takes a new id, which must not outrank that of its successor.
         if [ "$history" = "$position_history" ] || [ "$role/$replicas" != master/0 ] || [ "$position_history" = - ]; then
           [ "$history" = "$position_history" ] || position_since=$(date +%s)
           position_history=$history position_offset=$value
         fi
-        position_role=$role position_size=$((size + buffered))
+        position_role=$role position_size=$((size + buffered)) position_tail=-
+        [ "$rewriting" = 0 ] || position_tail=$(tail_size)
         write_position
-        [ "$before" = "$position_role $position_history $position_size" ] || sync "$STATE_DIR/alive" 2>/dev/null
+        [ "$before" = "$position_role $position_history $position_size $position_tail" ] || sync "$STATE_DIR/alive" 2>/dev/null
         ;;
     esac
   done
@@ -71,15 +84,21 @@ position_of_files() {
   if [ "$data_persistence" != aof ]; then
     # Only the snapshot of a clean stop is as current as the record.
     [ "$position_role" = empty ] || [ "$saved" -ge "$alive" ] || position_history=-
-  elif [ "$position_size" -gt 0 ] && [ -z "$data_incomplete" ]; then
-    # A rewrite since the record has replaced the base file, whose name ends in .base.rdb or .base.aof.
-    growth=$(stat_files '%s %Y %n' aof | awk -v recorded="$position_size" -v alive="$alive" '
-      { size += $1 }
-      /\.base\.[a-z]+$/ && $2 > alive + 0 { rewritten = 1 }
-      END { printf "%.0f\n", (rewritten || NR == 0 ? 0 : size - recorded) }')
+  elif [ "$position_history" != - ] && [ -z "$data_incomplete" ]; then
+    growth=$(aof_growth)
   fi
   [ "$alive" = 0 ] || [ "$saved" -le "$alive" ] || saved=$alive
   echo "$position_since $position_role $saved $position_history $((position_offset + growth))"
+}
+
+# aof_growth: prints how many bytes were appended since the record. That is unknown if a later rewrite has left a newer base file.
+aof_growth() {
+  { stat_files '%y %s %n' aof; TZ=UTC0 stat -c '%y record' "$STATE_DIR/alive"; } | LC_ALL=C sort |
+    awk -v recorded="$position_size" -v recorded_tail="$position_tail" -v tail="$(tail_size)" '
+      { size += $4 }
+      $4 == "record" { is_later = 1 }
+      /\.base\.[a-z]+$/ && is_later { rewritten = 1 }
+      END { printf "%.0f\n", (recorded_tail != "-" ? tail - recorded_tail : rewritten || !recorded || !size ? 0 : size - recorded) }'
 }
 
 # --- Before a resync ---
@@ -101,7 +120,8 @@ prepare_resync() {
     set_aside "$data_aof_folder" "$data_aof" "$data_rdb" || return 1
     rm -f "$STATE_DIR/synced"
   fi
-  position_since=$(date +%s) position_role=empty position_history=${position% *} position_offset=${position#* } position_size=0
+  position_since=$(date +%s) position_role=empty position_history=${position% *} position_offset=${position#* }
+  position_size=0 position_tail=0
   write_position
   sync "$STATE_DIR/alive" 2>/dev/null || :
 }

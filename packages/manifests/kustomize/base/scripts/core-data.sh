@@ -24,7 +24,7 @@ write_state() {
   echo "$2" >"$STATE_DIR/$1.new" && mv "$STATE_DIR/$1.new" "$STATE_DIR/$1"
 }
 
-has_data() { [ -f "$STATE_DIR/synced" ] && has_data_files; }
+has_data() { { [ -f "$STATE_DIR/synced" ] && has_data_files; } || has_confirmed_writes; }
 
 has_data_files() {
   local file

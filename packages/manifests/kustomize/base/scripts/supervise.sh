@@ -44,7 +44,7 @@ setting() { echo "$2"; }
 ask_redis() { if [ "$1" != "$SELF" ]; then ask_node "$@"; else shift && ask_node "$host_address" "$@"; fi; }
 
 # A snapshot or an AOF that the server would not load is no data. Nor is the empty AOF of a replica that has never synced.
-has_data() { is_damaged || { has_files "$data_persistence" && read_position && [ "$position_role" != empty ]; }; }
+has_data() { is_damaged || { has_files "$data_persistence" && read_position && [ "$position_role" != empty ]; } || has_confirmed_writes; }
 
 reload_credentials() { load_conf "$CONF" && refresh_password self; }
 

@@ -1,6 +1,6 @@
 // After a power loss or a scale-down, late, outdated and empty nodes arrive in any order. The best copy of the data must survive.
 import { execFileSync } from 'node:child_process'
-import { existsSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -176,6 +176,29 @@ const withoutMaster = ([1, 2] as const).map(
   }),
 )
 
+const afterFirstSync: Row = {
+  name: "the power fails before a replica's first sync is recorded, and only that replica has the last writes",
+  data: ['old', 'new'],
+  needs: 'Redis 7',
+  plainMayLose: DISCARDS,
+  wait: WAIT_FOR_NODES,
+  async everywhere(cluster, master, fresh, outdated) {
+    await steps.beginFirstSync(cluster, master, fresh)
+    // The moment before the record is too short to hit, so the state from before the sync is put back.
+    const state = (name: string) => join(cluster.dataOf(fresh), '.switchmaster', name)
+    const record = cluster.variant === 'plain' ? undefined : readFileSync(state('alive'))
+    await steps.slowSaves(cluster, master, 0)
+    await cluster.settle()
+    await outdate(cluster, outdated)
+    await steps.losePower(cluster)
+    cluster.lost.clear()
+    if (record) writeFileSync(state('alive'), record)
+    rmSync(state('synced'), { force: true })
+    files.eraseDisk(cluster, master)
+    await cluster.startAll()
+  },
+}
+
 const scaleDowns = (['the sentinels have forgotten them', 'at once'] as const).map(
   (when): Row => ({
     name: `two volumes that a scale-down has left return before the master, ${when}`,
@@ -228,4 +251,11 @@ const recovery: Row = {
   },
 }
 
-export const ARRIVAL_ROWS: readonly Row[] = [...arrivals, ...machines, ...withoutMaster, ...scaleDowns, recovery]
+export const ARRIVAL_ROWS: readonly Row[] = [
+  ...arrivals,
+  ...machines,
+  ...withoutMaster,
+  afterFirstSync,
+  ...scaleDowns,
+  recovery,
+]

@@ -4,10 +4,11 @@ import { SHELLS, shell } from './shells.js'
 const info = (
   offset: number,
   size: number,
-  { role = 'slave', link = 'up', replicas = 0, id = 'one', loading = 0 } = {},
+  { role = 'slave', link = 'up', replicas = 0, id = 'one', loading = 0, rewriting = 0 } = {},
 ) =>
   [
     `loading:${loading}`,
+    `aof_rewrite_in_progress:${rewriting}`,
     `aof_current_size:${size}`,
     'aof_buffer_length:0',
     `role:${role}`,
@@ -47,6 +48,35 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
 
   test('the size of an AOF that was rewritten after the record says nothing', () => {
     expect(positionAfter([info(500, 70)], 'touch -t 202001010000 alive')).toBe('slave one 500')
+  })
+
+  test('a rewrite within the second of the record counts too', () => {
+    const then = 'sleep 0.02; touch $aof.1.base.rdb'
+    expect(positionAfter([info(500, 9000)], then)).toBe('slave one 500')
+  })
+
+  test.each([
+    ['is still running', 100, 'printf %25s >>$aof.1.incr.aof'],
+    ['has ended', 9000, 'mv $aof.1.incr.aof $aof.2.incr.aof; printf %25s >>$aof.2.incr.aof'],
+    ['of the first sync has ended', 0, 'mv $aof.1.incr.aof $aof.2.incr.aof; printf %25s >>$aof.2.incr.aof'],
+  ])('the writes after a record during a rewrite count when the rewrite %s', (_, size, then) => {
+    expect(positionAfter([info(500, size, { rewriting: 1 })], then)).toBe('slave one 525')
+  })
+
+  test.each([
+    ['has never synced', ': >$aof.1.incr.aof', 'blank'],
+    ['has only writes of its own', 'echo x >$aof.1.incr.aof', 'blank'],
+    ['has rewritten its empty AOF', ': >$aof.2.incr.aof', 'blank'],
+    [
+      'has not written the AOF of its sync',
+      'echo x >appendonlydir/temp-appendonly.aof.incr; data_incomplete=yes',
+      'blank',
+    ],
+    ['has synced and received writes', 'echo x >$aof.2.incr.aof', 'data'],
+  ])('without a record, a replica that %s', (_, files, expected) => {
+    const script = `cd "$(mktemp -d)"; trap 'rm -r "$PWD"' EXIT; STATE_DIR=. data_folder=. data_persistence=aof
+      mkdir appendonlydir; aof=appendonlydir/appendonly.aof; ${files}; data_state`
+    expect(shell(command, ['core', 'core-data'], script)).toBe(`${expected}\n`)
   })
 
   test.each([
