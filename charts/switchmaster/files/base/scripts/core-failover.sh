@@ -72,14 +72,18 @@ for_nodes() (
   wait
 )
 
-# repoint ADDRESS: without a permit on descriptor 3, the command has no port and fails.
+# repoint ADDRESS: without a permit on descriptor 3, the command has no port and fails. That reply is not awaited, because a frozen node
+# would delay the next try until the pause has expired.
 repoint() {
   local reply
   [ "$1" != "$old_master" ] || { demotion_commands | pipe_to_old_master; return; }
-  reply=$({ read -r _ <&3 && printf %s "${new_master##*:}"; } | ASK_TIMEOUT=2 ask_node "$1" -x "$REPLICAOF_COMMAND" "${new_master%:*}")
+  reply=$({
+    if read -r _ <&3; then printf %s "${new_master##*:}"; else echo 'no permit' >&4; fi |
+      ASK_TIMEOUT=2 ask_node "$1" -x "$REPLICAOF_COMMAND" "${new_master%:*}" &
+  } 4>&1 | { read -r reply && echo "$reply"; })
   case $reply in
     OK*) log "repointed $1 to $new_master" ;;
-    *'not an integer'* | *Invalid*port*) ;;
+    'no permit') ;;
     *) log "WARNING: could not repoint $1: ${reply:-no reply}" ;;
   esac
 }

@@ -4,6 +4,7 @@ import { promisify } from 'node:util'
 import { expect } from 'vitest'
 import { openLink } from '../../../../e2e/src/clusters/link.js'
 import type { ServerProcess } from '../../../../e2e/src/clusters/local/server-process.js'
+import { fields } from '../../../../e2e/src/clusters/observe.js'
 import { type LocalCluster, type LocalNode, type LocalOptions, startLocal } from '../../../../e2e/src/index.js'
 
 export const SOON = { timeout: 30_000 }
@@ -23,6 +24,12 @@ export const logOf = async (nodes: readonly LocalNode[]) =>
 
 export const roleOf = async (cluster: LocalCluster, node: LocalNode) =>
   ((await cluster.command(node, 'ROLE')) as string[])[0]
+
+/** The milliseconds since the quietest replica last replied. Sentinel promotes none that has been silent for 5 s. */
+export const longestSilence = async (cluster: LocalCluster, sentinel: LocalNode) => {
+  const replicas = (await cluster.command(sentinel, 'SENTINEL', 'REPLICAS', 'mymaster')) as unknown[]
+  return Math.max(...replicas.map((replica) => Number(fields(replica)['last-ok-ping-reply'])))
+}
 
 /** Waits until the sentinels report another master, and returns it. */
 export const successorOf = async (cluster: LocalCluster, old: LocalNode) => {

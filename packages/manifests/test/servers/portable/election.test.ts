@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { fields } from '../../../../e2e/src/clusters/observe.js'
 import { type LocalNode, published, type SentinelEvent } from '../../../../e2e/src/index.js'
 import { atNight } from '../../../../e2e/test/rounds.js'
-import { logOf, runHook, SOON, start, successorOf } from './cluster.js'
+import { logOf, longestSilence, runHook, SOON, start, successorOf } from './cluster.js'
 
 test.for([{}, ...atNight({ tls: true, sentinelPassword: 'secret' })])(
   'a tied election is repeated once a majority can vote, and has one winner: %j',
@@ -38,11 +38,9 @@ test('a leader drops its failover when the next one moves the master back', asyn
   const [first, second] = cluster.sentinels as [LocalNode, LocalNode]
   const frozen = cluster.replicas[0] as LocalNode
   const ask = (sentinel: LocalNode, command: string) => cluster.command(sentinel, 'SENTINEL', command, 'mymaster')
-  // The first leader keeps waiting for this replica. Sentinel promotes none that has been silent for 5 s.
+  // The first leader keeps waiting for this replica.
   await cluster.pause(frozen)
-  const silences = async () =>
-    ((await ask(first, 'REPLICAS')) as unknown[]).map((one) => fields(one)['last-ok-ping-reply'])
-  await expect.poll(async () => Math.max(...(await silences()).map(Number)), SOON).toBeGreaterThan(6000)
+  await expect.poll(() => longestSilence(cluster, first), SOON).toBeGreaterThan(6000)
   await ask(first, 'FAILOVER')
   await expect.poll(() => logOf(cluster.sentinels), SOON).toContain('released its clients')
   expect(fields(await ask(first, 'MASTER')).flags).toContain('failover_in_progress')

@@ -7,7 +7,16 @@ import type { ServerProcess } from '../../../../e2e/src/clusters/local/server-pr
 import { startMasters } from '../../../../e2e/src/clusters/local/start.js'
 import { type LocalNode, published, type SentinelEvent } from '../../../../e2e/src/index.js'
 import { SCRIPTS } from '../../unit/scripts/shells.js'
-import { failOverWithWaitingWrite, logOf, roleOf, runHook, SOON, start, successorOf } from './cluster.js'
+import {
+  failOverWithWaitingWrite,
+  logOf,
+  longestSilence,
+  roleOf,
+  runHook,
+  SOON,
+  start,
+  successorOf,
+} from './cluster.js'
 
 const textOf = (file: string) => (existsSync(file) ? readFileSync(file, 'utf8') : '')
 
@@ -70,6 +79,17 @@ test('with mutual TLS, the other sentinels complete a failover whose leader has 
   expect(await write).toMatch(/Connection is closed/)
   await expect.poll(() => cluster.command(next, 'SET', 'key', 'new'), SOON).toBe('OK')
   await expect.poll(() => cluster.command(old, 'GET', 'key'), SOON).toBe('new')
+})
+
+test("a frozen replica does not hold up the leader's hook until the pause has expired", async () => {
+  // The hooks of other sentinels would take the remaining steps, unless the announcement reached them late.
+  await using cluster = await start({ sentinels: 1, quorum: 1 })
+  const leader = cluster.sentinels[0] as LocalNode
+  await cluster.pause(cluster.replicas[0] as LocalNode)
+  await expect.poll(() => longestSilence(cluster, leader), SOON).toBeGreaterThan(6000)
+  await cluster.command(leader, 'SENTINEL', 'FAILOVER', 'mymaster')
+  await expect.poll(() => leader.log(), SOON).toMatch(/released its clients|disconnected the clients/)
+  expect(await leader.log()).not.toContain('WARNING')
 })
 
 const connectionsTo = async (node: LocalNode) =>
