@@ -13,30 +13,31 @@ publicHoistPattern:
   - vitest
 
 catalog:
-  "@arethetypeswrong/cli": 0.18.5
-  "@biomejs/biome": 2.6.8
-  "@changesets/cli": 3.0.3
+  "@arethetypeswrong/cli": 0.18.6
+  "@biomejs/biome": 2.6.13
+  "@changesets/cli": 3.2.0
   # Never 2.0.0: it ends every watch after 30 s.
-  "@kubernetes/client-node": 2.0.1
+  "@kubernetes/client-node": 2.0.3
   "@opentelemetry/api": 1.10.0
-  "@opentelemetry/exporter-prometheus": 0.302.0
-  "@opentelemetry/sdk-metrics": 3.1.2
-  "@valkey/valkey-glide": 2.5.3
-  "@vitest/coverage-v8": 5.1.1
+  "@opentelemetry/exporter-prometheus": 0.303.0
+  "@opentelemetry/sdk-metrics": 3.2.0
+  "@valkey/valkey-glide": 2.6.2
+  "@vitest/coverage-v8": 5.1.2
   "@xterm/headless": 6.0.0
-  bullmq: 6.7.12
+  bullmq: 6.9.14
   commander: 15.1.0
   eventemitter3: 5.0.4
-  fast-check: 4.10.2
+  fast-check: 5.0.1
   generic-pool: 3.9.0
   # One copy with the one that an application and its other packages have.
   ioredis: ~6.2.0
   iovalkey: 0.4.0
   lru.min: 1.1.5
   publint: 0.3.25
-  redis: 6.3.1
+  pure-rand: 8.4.2
+  redis: 6.4.0
   standard-as-callback: 2.1.0
-  vitest: 5.1.1
+  vitest: 5.1.2
   yaml: 2.9.1
   yarn: 1.22.22
 

@@ -58,16 +58,7 @@ interface CommandHelp {
 }
 
 export type CommandName =
-  | 'master'
-  | 'status'
-  | 'doctor'
-  | 'watch'
-  | 'events'
-  | 'switchover'
-  | 'recover'
-  | 'exec'
-  | 'env'
-  | 'completion'
+  'master' | 'status' | 'doctor' | 'watch' | 'events' | 'switchover' | 'recover' | 'exec' | 'env' | 'completion'
 
 /** Every command there is. */
 export const COMMANDS: Readonly<Record<CommandName, CommandHelp>> = {

@@ -145,14 +145,7 @@ export type CacheRole =
 
 /** When a successful reply shows that data has changed: for a count other than 0, for a value, or by a special rule. */
 export type ChangeRule =
-  | 'never'
-  | 'maybe'
-  | 'always'
-  | 'if-counted'
-  | 'if-returned'
-  | 'maybe-if-returned'
-  | 'set'
-  | 'zadd'
+  'never' | 'maybe' | 'always' | 'if-counted' | 'if-returned' | 'maybe-if-returned' | 'set' | 'zadd'
 
 /** A column of the specification: for each value, the names that have it. */
 type Column<Value extends string> = Readonly<Partial<Record<Value, string>>>

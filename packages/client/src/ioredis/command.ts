@@ -46,15 +46,7 @@ export interface FollowUp {
 }
 
 type Marks =
-  | 'followUp'
-  | 'isIssued'
-  | 'isOwn'
-  | 'isQuery'
-  | 'isRouted'
-  | 'hasOvertaken'
-  | 'isShared'
-  | 'resend'
-  | 'pipelineIndex'
+  'followUp' | 'isIssued' | 'isOwn' | 'isQuery' | 'isRouted' | 'hasOvertaken' | 'isShared' | 'resend' | 'pipelineIndex'
 
 /** What the stages use of a {@link Command}. One that ioredis or the application has built gains the marks when it is sent. */
 export interface Sendable extends Call, Partial<Pick<Command, Marks | 'setReplyContext'>> {

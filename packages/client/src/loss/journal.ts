@@ -43,7 +43,7 @@ const writePart = ({ bytes, view }: Chunk, at: number, part: string | Buffer): n
 
 const readEntry = ({ bytes, view }: Chunk, start: number, fate: Fate): LostCommand => {
   const parts: (string | Buffer)[] = []
-  for (let at = start + HEADER; at < start + view.getUint32(start + LENGTH); ) {
+  for (let at = start + HEADER; at < start + view.getUint32(start + LENGTH);) {
     const part = bytes.subarray(at + PART_HEADER, at + PART_HEADER + view.getUint32(at + 1))
     parts.push(view.getUint8(at) === 0 ? part.toString() : Buffer.from(part))
     at += PART_HEADER + part.length

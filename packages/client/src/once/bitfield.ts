@@ -19,7 +19,7 @@ const halvesOf = (type: unknown, offset: unknown): string[] => {
 
 const operationsOf = (args: readonly unknown[]): Operation[] => {
   const operations: Operation[] = []
-  for (let at = 1; at < args.length; ) {
+  for (let at = 1; at < args.length;) {
     const name = String(args[at]).toLowerCase()
     const words = args.slice(at, at + (Object.hasOwn(WORDS, name) ? (WORDS[name] as number) : 2))
     operations.push({ name, words, halves: words.length === WORDS[name] ? halvesOf(words[1], words[2]) : [] })

@@ -262,7 +262,7 @@ export class Handover {
     const unverified = this.#unverified
     this.#old.listen((message) => isNotification(message) || unverified.push({ message, isOld: true }))
     this.#changeOver('not-replicated')
-    for (let isLast = false, end = clock.now() + DIVERGED_MS; !isLast; ) {
+    for (let isLast = false, end = clock.now() + DIVERGED_MS; !isLast;) {
       // The last messages of a closed connection are verified too.
       await this.#pause().catch(() => {})
       isLast = this.#failure.signal.aborted || this.#old.isDrained || clock.now() > end

@@ -12,8 +12,7 @@ export type Role = 'master' | 'slave' | 'sentinel'
 
 /** `refused` means that the password is wrong or missing. */
 export type RoleAnswer =
-  | { readonly type: 'role'; readonly role: Role }
-  | { readonly type: 'refused'; readonly reason: Error }
+  { readonly type: 'role'; readonly role: Role } | { readonly type: 'refused'; readonly reason: Error }
 
 /** As much of a server's description as is known. */
 export type Identity = Partial<ServerDescription>

@@ -188,7 +188,7 @@ const askConfig = async (master: AdminConnection): Promise<Config> => {
 const plan = async (preparation: Preparation, master: AdminConnection, signal: AbortSignal): Promise<Prepared> => {
   const { access, sentinels, to, nodeAt, waitUntil, onWait } = preparation
   const { settings, watcher } = access
-  for (let hadWake = false; ; ) {
+  for (let hadWake = false; ;) {
     const answers = await sentinels.reports()
     const settling = answers.reports.filter((report) => isSettling(report, master.address))
     const isLate = (): boolean => settings.clock.now() >= waitUntil

@@ -36,16 +36,7 @@ export interface Run {
 
 /** Which faults a schedule draws from. */
 export type ScheduleClass =
-  | 'planned'
-  | 'replicas'
-  | 'crash'
-  | 'network'
-  | 'hostile'
-  | 'healthy'
-  | 'lossy'
-  | 'isolated'
-  | 'scripts'
-  | 'single'
+  'planned' | 'replicas' | 'crash' | 'network' | 'hostile' | 'healthy' | 'lossy' | 'isolated' | 'scripts' | 'single'
 
 /** What the cluster is made of. */
 export interface ClusterSettings {

@@ -15,8 +15,7 @@ export interface Version {
 
 /** What pods that will never start mean for a wait. */
 export type Verdict =
-  | { readonly type: 'open'; readonly hints: readonly string[] }
-  | { readonly type: 'refused'; readonly reason: string }
+  { readonly type: 'open'; readonly hints: readonly string[] } | { readonly type: 'refused'; readonly reason: string }
 
 const versionOf = (pod: V1Pod, versions: readonly Version[]): Version | undefined =>
   versions.find(({ workload }) => belongsTo(pod, workload))

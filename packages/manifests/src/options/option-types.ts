@@ -5,12 +5,7 @@ import type { RenderOptions } from './options.js'
 
 /** What an option may hold. Numbers have a range each, and are looked at together with it. */
 type Type =
-  | 'a string'
-  | 'number'
-  | 'true or false'
-  | 'a list of strings'
-  | 'an object with string values'
-  | 'a list of patches'
+  'a string' | 'number' | 'true or false' | 'a list of strings' | 'an object with string values' | 'a list of patches'
 
 const TYPES: Readonly<Record<keyof RenderOptions, Type>> = {
   classic: 'true or false',

@@ -183,7 +183,7 @@ class Recovery {
   async #awaitOthers(): Promise<void> {
     const { plan, onStep, signal } = this.#parts
     let waiting = plan.copies.filter((copy) => !copy.isRunning && !sameAddress(copy, this.#chosen))
-    for (const deadline = clock.now() + FOLLOW_MS; waiting.length > 0 && clock.now() < deadline; ) {
+    for (const deadline = clock.now() + FOLLOW_MS; waiting.length > 0 && clock.now() < deadline;) {
       await this.#hold()
       onStep(`waiting for ${waiting.map(formatAddress).join(', ')} to follow`)
       await sleep(clock, ROUND_MS, signal)

@@ -1,6 +1,6 @@
 import { setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { type Entry, Store, TOO_LARGE } from '../../../src/cache/store.js'
 import { pack, unpack } from '../../../src/cache/values.js'
@@ -64,7 +64,7 @@ it('remembers a reply that is too large, and evicts nothing for it', () => {
   expect([fill(store, 'large', 'x'.repeat(2000)).value, has(store, 'small')]).toEqual([TOO_LARGE, true])
 })
 
-it('stays within maxBytes, and accounts for every byte', () => {
+it('stays within maxBytes, and accounts for every byte', async () => {
   const key = fc.constantFrom('a', 'b', 'c', 'd', 'e', 'f'.repeat(3000))
   const action = fc.constantFrom('put', 'put', 'reserve', 'discard', 'delete', 'sweep')
   const step = fc.tuple(
@@ -73,7 +73,7 @@ it('stays within maxBytes, and accounts for every byte', () => {
     fc.constantFrom('get', 'strlen', 'type'),
     fc.nat(2500),
   )
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { size: 'medium' }), (steps) => {
       const store = new Store({ ...LIMITS, maxEntries: 4, maxBytes: 2000 })
       for (const [index, [action, keys, signature, bytes]] of steps.entries()) {

@@ -19,7 +19,7 @@ describe.each(TRANSPORTS)('a %s peer that does not read', (transport) => {
     for (let hasRoom = true; hasRoom; await nextTurn()) {
       for (let n = 0; n < 16; n++) hasRoom = socket.write(write(written++))
     }
-    for (const end = written + 5000; written < end; ) socket.write(write(written++))
+    for (const end = written + 5000; written < end;) socket.write(write(written++))
     await nextTurn()
     expect(socket.writableNeedDrain).toBe(true)
     expect(socket.bytesWritten).toBe(written * LENGTH)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { nextTick, nextTurn, openPair, type Transport } from './joined-pair.js'
 
@@ -70,7 +70,7 @@ describe.each(TRANSPORTS)('writes on a %s socket', (transport) => {
     })
     const steps = fc.array(fc.record({ write: step, told: fc.boolean(), breaks: fc.nat(9) }), { maxLength: 60 })
     await fc.assert(
-      fc.asyncProperty(steps, async (list) => {
+      fc.property(steps, async (list) => {
         await using pair = await openPair(transport)
         let told = 0
         for (const { write, told: tell, breaks } of list) {

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { CALM, FENCED, NOT_READY, Place } from './place.js'
 
@@ -66,8 +66,8 @@ const steps = fc.array(
   { maxLength: 30 },
 )
 
-it('every write reaches the database that was selected when it was issued, whatever happens to its connection', () => {
-  fc.assert(
+it('every write reaches the database that was selected when it was issued, whatever happens to its connection', async () => {
+  await fc.assert(
     fc.property(steps, (list) => {
       const program = new Program()
       const { place } = program

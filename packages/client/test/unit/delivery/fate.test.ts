@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { CommandKind, CommandTable } from '../../../src/commands/command-table.js'
 import { isIdempotent } from '../../../src/commands/idempotent.js'
@@ -205,8 +205,8 @@ const inFlight = fc.array(unit, { maxLength: 8 }).map((units) => units.flat())
 const RUNS = { numRuns: 3000 }
 
 describe('whatever is in flight', () => {
-  it("nothing that may write and is not idempotent is sent again under 'safe'", () => {
-    fc.assert(
+  it("nothing that may write and is not idempotent is sent again under 'safe'", async () => {
+    await fc.assert(
       fc.property(inFlight, (commands) => {
         const decided = fates(commands)
         for (const [i, { name, args }] of commands.entries()) {
@@ -220,8 +220,8 @@ describe('whatever is in flight', () => {
     )
   })
 
-  it('a unit is sent again whole, or not at all; and not when a part of it was answered', () => {
-    fc.assert(
+  it('a unit is sent again whole, or not at all; and not when a part of it was answered', async () => {
+    await fc.assert(
       fc.property(inFlight, fc.constantFrom('safe', 'all', 'none'), (commands, resend) => {
         const decided = fates(commands, resend)
         for (const [i, command] of commands.entries()) {
@@ -236,8 +236,8 @@ describe('whatever is in flight', () => {
     )
   })
 
-  it('no write is sent again behind which a write of the same key was given up', () => {
-    fc.assert(
+  it('no write is sent again behind which a write of the same key was given up', async () => {
+    await fc.assert(
       fc.property(inFlight, (commands) => {
         const decided = fates(commands)
         for (const [i, command] of commands.entries()) {
@@ -251,8 +251,8 @@ describe('whatever is in flight', () => {
     )
   })
 
-  it("what was given up is never sent again; and nothing is under 'none'", () => {
-    fc.assert(
+  it("what was given up is never sent again; and nothing is under 'none'", async () => {
+    await fc.assert(
       fc.property(inFlight, fc.constantFrom('safe', 'all', 'none'), (commands, resend) => {
         const decided = fates(commands, resend)
         for (const [i, { isSettled }] of commands.entries()) {
@@ -263,8 +263,8 @@ describe('whatever is in flight', () => {
     )
   })
 
-  it('a write that is not sent again is uncertain, and nothing else is', () => {
-    fc.assert(
+  it('a write that is not sent again is uncertain, and nothing else is', async () => {
+    await fc.assert(
       fc.property(inFlight, fc.constantFrom('safe', 'all', 'none'), (commands, resend) => {
         const decided = fates(commands, resend)
         for (const [i, { name }] of commands.entries()) {

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { Redis as IORedis, ReplyError } from 'ioredis'
 import DataHandler from 'ioredis/built/DataHandler.js'
 import { convertBufferToString } from 'ioredis/built/utils/index.js'
@@ -103,10 +103,10 @@ const shapeOf = (value) => {
 }
 
 describe.each([2, 3])('in RESP%i', (protocol) => {
-  it('returns what ioredis returns, however the bytes are split', () => {
+  it('returns what ioredis returns, however the bytes are split', async () => {
     const options = fc.record({ replyMapping: fc.constantFrom('legacy', 'resp3'), stringNumbers: fc.boolean() })
     const choices = fc.array(fc.boolean(), { minLength: 5, maxLength: 5 })
-    fc.assert(
+    await fc.assert(
       fc.property(framesOf(protocol), sizes, options, choices, (frames, packetSizes, mapping, isText) => {
         const seen = []
         const decoder = new Decoder({

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { Redis as Ioredis } from 'ioredis'
 import { describe, expect, it } from 'vitest'
 import { plainIn, resolveIn, shownFor } from './support.js'
@@ -62,7 +62,7 @@ describe('an address in the arguments', () => {
     expect(optionsOf({ ...ioredis, ...LAZY })).toEqual(optionsOf(...lazily(args)))
   })
 
-  it('reads URLs as ioredis does, whatever is in them', () => {
+  it('reads URLs as ioredis does, whatever is in them', async () => {
     const text = fc.string({ minLength: 1, maxLength: 12 }).map(encodeURIComponent)
     const url = fc
       .record({
@@ -81,7 +81,7 @@ describe('an address in the arguments', () => {
         const userinfo = user || password ? `${user}:${password}@` : ''
         return `${scheme}${userinfo}${host}${port === '' ? '' : `:${port}`}${db === '' ? '' : `/${db}`}?${key}=${value}`
       })
-    fc.assert(
+    await fc.assert(
       fc.property(url, (given) => {
         const { ioredis } = plainIn({ env }, given)
         expect(optionsOf({ ...ioredis, ...LAZY })).toEqual(optionsOf(given, LAZY))

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { formatAddress } from '../../../src/base/address.js'
 import { resolveIn, sentinelIn } from './support.js'
@@ -66,7 +66,7 @@ describe('a redis+sentinel:// URL', () => {
     expect(sentinelIn({}, 'rediss+sentinel://s1/m', { tls, sentinelTLS }).readSecrets()).toEqual({ tls, sentinelTLS })
   })
 
-  it('comes back as it went in', () => {
+  it('comes back as it went in', async () => {
     // Any code point, as `unit: 'binary'` has them, whose tables take fast-check seconds.
     const unit = fc.integer({ min: 0, max: 0x10ffff }).map((point) => String.fromCodePoint(point))
     const text = fc.string({ unit, minLength: 1, maxLength: 16 }).filter((s) => s.isWellFormed())
@@ -80,7 +80,7 @@ describe('a redis+sentinel:// URL', () => {
       name: text.filter((s) => s.trim() !== ''),
       db: fc.nat(),
     })
-    fc.assert(
+    await fc.assert(
       fc.property(parts, ({ seeds, username, password, sentinelPassword, name, db }) => {
         const [u, p, s, n] = [username, password, sentinelPassword, name].map(encodeURIComponent)
         const url = `redis+sentinel://${u}:${p}@${seeds.map(formatAddress).join()}/${n}/${db}?sentinelPassword=${s}`

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { formatAddress } from '../../../src/base/address.js'
 import { Redis } from '../../../src/index.js'
@@ -186,9 +186,9 @@ describe('for any settings', () => {
   const wrapping = fc.constantFrom(['', ''], ['"', '"'], ["'", "'"], ['\uFEFF', '\r\n'], [' “', '” '])
   const anyCase = (text: string) => fc.mixedCase(fc.constant(text))
 
-  it('every spelling of a list gives the same sentinels', () => {
+  it('every spelling of a list gives the same sentinels', async () => {
     const separator = fc.constantFrom(',', ';', ' ', '\n', '\r\n', '\t', ' , ', '; ')
-    fc.assert(
+    await fc.assert(
       fc.property(seeds, separator, wrapping, (expected, between, [before, after]) => {
         const addresses = expected.map(formatAddress)
         for (const list of [
@@ -207,13 +207,13 @@ describe('for any settings', () => {
     )
   })
 
-  it('every spelling of a URL gives the same master, and TLS exactly if it is asked for', () => {
+  it('every spelling of a URL gives the same master, and TLS exactly if it is asked for', async () => {
     const scheme = fc
       .constantFrom('redis+sentinel', 'rediss+sentinel', 'redis-sentinel', 'rediss-sentinel', 'sentinel', 'sentinels')
       .chain(anyCase)
     const name = fc.constantFrom('name', 'master_name', 'sentinelMasterId').chain(anyCase)
     const tls = fc.constantFrom('', '&ssl=true', '&tls=1', '&ssl').chain(anyCase)
-    fc.assert(
+    await fc.assert(
       fc.property(seeds, scheme, name, tls, wrapping, (expected, start, parameter, flag, [before, after]) => {
         const url = `${before}${start}://:pw@${expected.map(formatAddress).join()}/2?${parameter}=Main${flag}${after}`
         const hasTls = flag !== '' || /^rediss|s$/i.test(start)
@@ -227,11 +227,11 @@ describe('for any settings', () => {
     )
   })
 
-  it('an unencoded password is read as typed, or refused without being shown', () => {
+  it('an unencoded password is read as typed, or refused without being shown', async () => {
     const unit = fc.constantFrom('QX', '12', '+', '#', '/', '?', '&', '=', '@', ':', ';', ',', ' ', '"', '%Q')
     const password = fc.string({ unit, maxLength: 5 }).map((start) => `${start}ZJ`)
     const scheme = fc.constantFrom('redis', 'redis+sentinel', 'redis-sentinel', 'sentinel')
-    fc.assert(
+    await fc.assert(
       fc.property(scheme, password, (start, secret) => {
         for (const url of [`${start}://user:${secret}@a:1`, `${start}://a:1?password=${secret}`]) {
           let resolved: Resolved

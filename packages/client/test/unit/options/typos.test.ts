@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { CHECKED_NAMES, KIND_OF_OPTION } from '../../../src/options/known-options.js'
 import { editDistance } from '../../../src/options/typos.js'
@@ -40,12 +40,12 @@ describe('misspelt options', () => {
     }
   })
 
-  it('are as far away as the letters that differ, a swap counting one', () => {
+  it('are as far away as the letters that differ, a swap counting one', async () => {
     expect(editDistance('timing', 'timing')).toBe(0)
     expect(editDistance('tmiing', 'timing')).toBe(1)
     expect(editDistance('timngi', 'timing')).toBe(2)
     expect(editDistance('', 'abc')).toBe(3)
-    fc.assert(
+    await fc.assert(
       fc.property(fc.string({ maxLength: 8 }), fc.string({ maxLength: 8 }), (a, b) => {
         expect(editDistance(a, b)).toBe(editDistance(b, a))
         expect(editDistance(a, b)).toBeLessThanOrEqual(Math.max(a.length, b.length))

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { SwitchmasterError } from '../../../src/base/errors.js'
 import { TIMING } from '../../../src/options/defaults.js'
@@ -46,8 +46,8 @@ describe('whatever comes in', () => {
   const env = fc.dictionary(fc.constantFrom(...variables), fc.oneof(fc.string(), almostUrl))
   const files = fc.dictionary(fc.constantFrom('a', 'b'), almostUrl)
 
-  it('is resolved, or refused with an error of ours', () => {
-    fc.assert(
+  it('is resolved, or refused with an error of ours', async () => {
+    await fc.assert(
       fc.property(env, files, fc.array(fc.oneof(value, options, almostUrl), { maxLength: 4 }), (e, f, args) => {
         outcome(() => resolveIn({ env: e, files: f }, ...args).readSecrets())
       }),
@@ -55,9 +55,9 @@ describe('whatever comes in', () => {
     )
   })
 
-  it('shows a password in no message, wherever in a URL it stands', () => {
+  it('shows a password in no message, wherever in a URL it stands', async () => {
     const letters = fc.string({ minLength: 4, maxLength: 10, unit: fc.constantFrom(...'QXZJ') })
-    fc.assert(
+    await fc.assert(
       fc.property(letters, scheme, almostUrl, (secret, start, rest) => {
         const url = `${start || 'redis://'}user:${secret}@${rest}`
         for (const run of [() => resolveIn({}, url), () => resolveIn({ env: { REDIS_URL: url } })]) {

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { CHANNELS, parseEvent } from '../../../src/sentinels/events.js'
 
@@ -70,8 +70,8 @@ describe('an event of a sentinel', () => {
     expect(parseEvent('toString', 'mymaster')).toBeUndefined()
   })
 
-  it('never throws, whatever is published', () => {
-    fc.assert(
+  it('never throws, whatever is published', async () => {
+    await fc.assert(
       fc.property(fc.constantFrom(...CHANNELS), fc.string(), (channel, payload) => void parseEvent(channel, payload)),
     )
   })

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { Listed } from '../../../src/sentinels/answer.js'
 import { endpointKey, type Member, type MembersInput, plan } from '../../../src/sentinels/members.js'
@@ -148,8 +148,8 @@ describe('whatever is known', () => {
       { seeds: seeds.map(at) },
     )
 
-  it('carrying out the plan leaves nothing to do', () => {
-    fc.assert(
+  it('carrying out the plan leaves nothing to do', async () => {
+    await fc.assert(
       fc.property(given, (facts) => {
         const before = build(facts)
         const { open, close } = plan(before)
@@ -162,8 +162,8 @@ describe('whatever is known', () => {
     )
   })
 
-  it('every seed is connected to or tried', () => {
-    fc.assert(
+  it('every seed is connected to or tried', async () => {
+    await fc.assert(
       fc.property(given, (facts) => {
         const before = build(facts)
         const { open, close } = plan(before)

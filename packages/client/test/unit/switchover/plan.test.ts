@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it, vi } from 'vitest'
 import { MAX_LAG_BYTES } from '../../../src/replication/promotable.js'
 import type { ReplicationInfo } from '../../../src/server/replication.js'
@@ -101,9 +101,9 @@ describe('a switchover is refused', () => {
   })
 })
 
-it('whatever the priorities, the sentinels choose a candidate once they have heard of the changes', () => {
+it('whatever the priorities, the sentinels choose a candidate once they have heard of the changes', async () => {
   const priorities = fc.array(fc.integer({ min: 0, max: 4 }), { minLength: 1, maxLength: 5 })
-  fc.assert(
+  await fc.assert(
     fc.property(priorities, fc.nat(4), fc.boolean(), (given, index, named) => {
       const replicas = given.map((priority, n) => replica(n + 1, { priority }))
       const to = named ? replicas[index % replicas.length]?.address : undefined

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { sameAddress } from '../../../src/base/address.js'
 import { type Claim, sameClaim } from '../../../src/sentinels/answer.js'
@@ -63,8 +63,8 @@ const lastConfirmed = ({ state: { belief } }: World): Claim | undefined =>
   belief?.type === 'provisional' ? belief.previous : belief?.claim
 
 describe('whatever is heard, in whatever order', () => {
-  it('an epoch is given up for a lower or an equal one only where a majority holds that', () => {
-    fc.assert(
+  it('an epoch is given up for a lower or an equal one only where a majority holds that', async () => {
+    await fc.assert(
       fc.property(schedule, (steps) => {
         const world = new World()
         for (const [ms, step] of steps) {
@@ -79,8 +79,8 @@ describe('whatever is heard, in whatever order', () => {
     )
   })
 
-  it('an early switch is confirmed or undone when its time is over', () => {
-    fc.assert(
+  it('an early switch is confirmed or undone when its time is over', async () => {
+    await fc.assert(
       fc.property(schedule, (steps) => {
         const world = new World()
         for (const [ms, step] of steps) {
@@ -93,8 +93,8 @@ describe('whatever is heard, in whatever order', () => {
     )
   })
 
-  it('a fence ends, and a moment is named at which to look at the latest', () => {
-    fc.assert(
+  it('a fence ends, and a moment is named at which to look at the latest', async () => {
+    await fc.assert(
       fc.property(schedule, (steps) => {
         const world = new World()
         for (const [ms, step] of steps) {
@@ -117,8 +117,8 @@ describe('whatever is heard, in whatever order', () => {
     )
   })
 
-  it('a master that is known stays known', () => {
-    fc.assert(
+  it('a master that is known stays known', async () => {
+    await fc.assert(
       fc.property(schedule, (steps) => {
         const world = new World()
         let known = false
@@ -132,8 +132,8 @@ describe('whatever is heard, in whatever order', () => {
     )
   })
 
-  it('every change of master is told, and nothing else is', () => {
-    fc.assert(
+  it('every change of master is told, and nothing else is', async () => {
+    await fc.assert(
       fc.property(schedule, (steps) => {
         const world = new World()
         let changes = 0
@@ -149,10 +149,10 @@ describe('whatever is heard, in whatever order', () => {
     )
   })
 
-  it('the same answers lead to the same master, in whatever order they come', () => {
+  it('the same answers lead to the same master, in whatever order they come', async () => {
     const answers = fc.tuple(claims, claims, claims)
     const orders = fc.shuffledSubarray([0, 1, 2], { minLength: 3 })
-    fc.assert(
+    await fc.assert(
       fc.property(answers, orders, orders, (given, first, second) => {
         fc.pre(new Set(given.map(({ epoch }) => epoch)).size === 3)
         const told = (order: number[]) => {
@@ -168,8 +168,8 @@ describe('whatever is heard, in whatever order', () => {
     )
   })
 
-  it('two claims that disagree for good do not make the master go back and forth', () => {
-    fc.assert(
+  it('two claims that disagree for good do not make the master go back and forth', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.tuple(fc.integer({ min: 100, max: 6000 }), sentinel), { maxLength: 80 }), (steps) => {
         const world = new World()
         for (const s of SENTINELS) world.answer(s, claim(1, 1))

@@ -51,7 +51,7 @@ const transactions: Rule = ({ calls, final }) => {
     if (traffic === 'multi' && group !== undefined) sizes.set(group, (sizes.get(group) ?? 0) + 1)
   }
   const torn: string[] = []
-  for (let at = 0; at < list.length; ) {
+  for (let at = 0; at < list.length;) {
     // Values are the numbers of their calls, and the group is that of the first of them.
     const group = groupOf.get(list[at] as string) ?? Number(list[at])
     const size = sizes.get(group) ?? 1

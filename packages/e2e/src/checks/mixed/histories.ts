@@ -111,7 +111,7 @@ export class Histories {
   /** Whether one history has something of another, or is the same. */
   goesOn(later: string | undefined, earlier: string): boolean {
     const seen = new Set<string>()
-    for (let history = later; history !== undefined && !seen.has(history); ) {
+    for (let history = later; history !== undefined && !seen.has(history);) {
       if (history === earlier) return true
       seen.add(history)
       history = this.#origins.get(history)?.parent

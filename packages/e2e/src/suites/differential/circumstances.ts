@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { LocalCluster } from '../../clusters/local/cluster.js'
 import type { LocalNode } from '../../clusters/local/server-process.js'
 import type { ClientPlace } from '../../clusters/network.js'

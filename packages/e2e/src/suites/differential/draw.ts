@@ -1,4 +1,5 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
+import { xorshift128plus } from 'pure-rand/generator/xorshift128plus'
 import { Random } from '../../base/random.js'
 import type { Action } from './actions/action.js'
 import { addArrivals } from './actions/arrivals.js'
@@ -129,20 +130,11 @@ const anyCommands = (seed: number, mode: Mode, isSimulated: boolean): fc.Arbitra
     disableReplayLog: true,
   })
 
-/** Like `fc.sample`, but keeps the context for shrinking. */
-const generate = <T>(arbitrary: fc.Arbitrary<T>, seed: number): fc.Value<T> => {
-  class WithContext extends fc.Arbitrary<fc.Value<T>> {
-    generate(random: fc.Random): fc.Value<fc.Value<T>> {
-      return new fc.Value(arbitrary.generate(random, undefined), undefined)
-    }
-    canShrinkWithoutContext(_: unknown): _ is fc.Value<T> {
-      return false
-    }
-    shrink(): fc.Stream<fc.Value<fc.Value<T>>> {
-      return fc.Stream.nil()
-    }
-  }
-  return fc.sample(new WithContext(), { seed, numRuns: 1 })[0] as fc.Value<T>
+/** The first value of `fc.sample`, which is asynchronous and drops the context for shrinking. */
+export const generate = <T>(arbitrary: fc.Arbitrary<T>, seed: number): fc.Value<T> => {
+  const source = xorshift128plus(seed)
+  source.jump()
+  return arbitrary.generate(new fc.Random(source), undefined)
 }
 
 /** What a seed runs through. Every third planned failover is `SENTINEL FAILOVER`, and the faults take turns. */

@@ -6,8 +6,7 @@ import { switchOver } from './operator.js'
 
 /** What the operator reports while it works. At `stopping`, it goes on once `resume` is set to 1. */
 export type OperatorMessage =
-  | { readonly moment: Moment; readonly resume: Int32Array }
-  | { readonly error: string | undefined }
+  { readonly moment: Moment; readonly resume: Int32Array } | { readonly error: string | undefined }
 
 const report = (message: OperatorMessage): void => parentPort?.postMessage(message)
 

@@ -5,8 +5,7 @@ import type { Process } from '../world/process.js'
 import type { Trace } from '../world/trace.js'
 
 export type DataRole =
-  | { readonly type: 'master' }
-  | { readonly type: 'replica'; readonly of: DataNode; isLinked: boolean }
+  { readonly type: 'master' } | { readonly type: 'replica'; readonly of: DataNode; isLinked: boolean }
 
 /** What is told of a node in its INFO. */
 export interface Info {

@@ -51,7 +51,7 @@ export class LockstepProcess {
   /** Blocks until the server has ended its turn. Returns `undefined` if it has crashed. */
   takeTurn(frames: readonly Frame[]): readonly Frame[] | undefined {
     const bytes = encode(frames)
-    for (let at = 0; at < bytes.length; ) at += writeSync(this.#input, bytes, at)
+    for (let at = 0; at < bytes.length;) at += writeSync(this.#input, bytes, at)
     const received: Frame[] = []
     while (this.#fill(HEADER_BYTES)) {
       const type = FRAME_TYPES[scratch.readInt32LE(this.#start)] as Frame['type']
@@ -75,7 +75,7 @@ export class LockstepProcess {
 
   #read(length: number): Buffer {
     const data = Buffer.allocUnsafe(length)
-    for (let at = 0; at < length && this.#fill(1); ) {
+    for (let at = 0; at < length && this.#fill(1);) {
       const copied = scratch.copy(data, at, this.#start, this.#end)
       at += copied
       this.#start += copied

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { Program } from '../program.js'
 import { type Action, action, anyGap } from './action.js'
 import { anyWrite, type Call, type CallDraw, everyRead, invoke, showCall, styled } from './calls.js'

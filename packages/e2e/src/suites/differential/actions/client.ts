@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { ChainableCommander, Redis } from 'ioredis'
 import { allowing, lossOfTransaction, mayLoseReplies, mayLoseReply } from '../checks/unavoidable.js'
 import type { Program, Sending, Step } from '../program.js'

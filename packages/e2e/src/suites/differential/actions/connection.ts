@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { mayLoseElement, mayLoseReply } from '../checks/unavoidable.js'
 import type { Program, Step, Trace, Unavoidable } from '../program.js'
 import type { Side } from '../side.js'

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { mayLoseElement } from '../checks/unavoidable.js'
 import type { Program, Step } from '../program.js'
 import { type Action, action } from './action.js'

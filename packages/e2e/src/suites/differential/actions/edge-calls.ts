@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { type Argument, type Call, styled } from './calls.js'
 
 /** A call with an unusual reply, as it is drawn. */

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { Redis } from 'ioredis'
 import { mayBeUncertain, mayGiveUp } from '../checks/unavoidable.js'
 import type { Program, Step, Trace } from '../program.js'

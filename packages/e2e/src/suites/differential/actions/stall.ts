@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { Redis } from 'ioredis'
 import type { Moment } from '../moments.js'
 import type { Program } from '../program.js'
@@ -44,7 +44,7 @@ const reached = async (subject: Subject, at: Stall['at']): Promise<void> => {
 }
 
 const block = (ms: number): void => {
-  for (const end = performance.now() + ms; performance.now() < end; );
+  for (const end = performance.now() + ms; performance.now() < end;);
 }
 
 /** After a stall in an immediate, overdue timers fire before the sockets are read. */

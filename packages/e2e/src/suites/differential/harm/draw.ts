@@ -1,7 +1,7 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { CLIENT_ACTIONS } from '../actions/client.js'
 import { collectMessages, MASTER_ACTIONS } from '../actions/connection.js'
-import { anyOptions } from '../draw.js'
+import { anyOptions, generate } from '../draw.js'
 import { Program } from '../program.js'
 import { GRANTS, type Grant, PASSWORD } from './grants.js'
 import { awaitWrite, HABITS, type Habit, writeSteadily } from './habits.js'
@@ -32,13 +32,10 @@ const someActions = fc.array(fc.oneof(...CLIENT_ACTIONS, ...MASTER_ACTIONS), { m
 /** By this time a new process has found the servers that it can reach. */
 const WARM_UP_MS = 500
 
-const sample = <T>(arbitrary: fc.Arbitrary<T>, seed: number): T =>
-  fc.sample(arbitrary, { seed, numRuns: 1, unbiased: true })[0] as T
-
 /** The program of a seed. It depends on nothing else but the server's version, so a child process can draw it again. */
 export const programOf = (seed: number, version: number): Program => {
   const { layout, grant, habit, isDurable } = combinationOf(seed)
-  const [options, first, middle, last, end] = sample(
+  const [options, first, middle, last, end] = generate(
     fc.tuple(
       anyOptions('default'),
       someActions,
@@ -47,7 +44,7 @@ export const programOf = (seed: number, version: number): Program => {
       fc.tuple(...(habit.end ?? [])),
     ),
     seed,
-  )
+  ).value
   const program = new Program(
     {
       ...options,

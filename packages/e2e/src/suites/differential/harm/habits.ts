@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { type Action, action } from '../actions/action.js'
 import { anyCall, anyWrite, type Call, invoke, showCall, styled } from '../actions/calls.js'
 import { batch, issue, stepOf } from '../actions/client.js'

@@ -22,7 +22,7 @@ export const callInLoop = async (
   const cpu = process.cpuUsage()
   const caller = async (n: number): Promise<void> => {
     const key = `throughput:${n}`
-    for (let issued = performance.now(); issued < end; ) {
+    for (let issued = performance.now(); issued < end;) {
       await call(key)
       const answered = performance.now()
       latencies.push(answered - issued)
