@@ -29,7 +29,7 @@ runs:
   steps:
     - uses: actions/setup-node@v4
       with:
-        node-version: 24
+        node-version: 26
     - run: node "$GITHUB_ACTION_PATH/scripts/action/main.mjs"
       shell: bash
       env:

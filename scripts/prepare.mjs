@@ -4,16 +4,15 @@ import { additionsTo, writeFiles } from './packages/additions.mjs'
 import { setUp } from './setup/index.mjs'
 import { root } from './setup/paths.mjs'
 import { runQuietly, SetupError } from './setup/shell.mjs'
-import { isAtLeast } from './setup/version.mjs'
+import { isAtLeast, OLDEST_NODE } from './setup/version.mjs'
 
 // npm runs this in its own clone when it installs this repository from a git URL. It builds only the client's package.
 
-/** The oldest Node.js on which the bundler runs. */
-const OLDEST_NODE = '20.19.0'
-
 function buildClient(env) {
   if (!isAtLeast(process.versions.node, OLDEST_NODE))
-    throw new SetupError(`@switchmaster/client needs Node.js 22.12 or later, but this is ${process.versions.node}.`)
+    throw new SetupError(
+      `@switchmaster/client needs Node.js ${OLDEST_NODE} or later, but this is ${process.versions.node}.`,
+    )
   const PATH = [join(root, 'node_modules/.bin'), env.PATH].join(delimiter)
   const options = { env: { ...env, PATH }, cwd: join(root, 'packages/client') }
   // CI checks the types. Here the dependencies are not locked, and a change in their types must not fail an install.

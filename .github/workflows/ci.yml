@@ -21,7 +21,7 @@ jobs:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
         with:
-          node-version: 24
+          node-version: 26
       - run: npm run check
 
   test:
@@ -29,26 +29,20 @@ jobs:
     timeout-minutes: 75
     env:
       KIND_REPORT: ${{ github.workspace }}/kind-report
-      # The tests on Kubernetes are the longest stage, and their pods bring their own Node.js.
-      SWITCHMASTER_KIND: ${{ matrix.node == 24 && 'on' || 'off' }}
-    strategy:
-      fail-fast: false
-      matrix:
-        node: [20, 22, 24]
+      SWITCHMASTER_KIND: "on"
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
         with:
-          node-version: ${{ matrix.node }}
+          node-version: 26
       - run: npm run site
-        if: matrix.node == 24
       - run: npm run release -- --dry-run
       - run: npm run release:chart -- --dry-run
       # `npm run test:servers` installs its servers from conda-forge with it.
       - uses: mamba-org/setup-micromamba@v2
       - run: bash .ci/run
       - uses: actions/upload-artifact@v4
-        if: failure() && matrix.node == 24
+        if: failure()
         with:
           name: kind-report
           path: ${{ env.KIND_REPORT }}

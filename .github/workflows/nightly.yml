@@ -21,7 +21,7 @@ jobs:
           fetch-depth: 0
       - uses: actions/setup-node@v4
         with:
-          node-version: 24
+          node-version: 26
       # For the tests of the dashboard, the alerts and the proxy.
       - run: sudo apt-get update -q && sudo apt-get install -y -q haproxy prometheus prometheus-redis-exporter
       # For those of backups: the one that the manifests use. Debian's cannot play an S3 server.
@@ -56,7 +56,7 @@ jobs:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
         with:
-          node-version: 24
+          node-version: 26
       - uses: mamba-org/setup-micromamba@v2
       - run: npm run test:servers
         env:
@@ -77,7 +77,7 @@ jobs:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
         with:
-          node-version: 24
+          node-version: 26
       - run: npm run release:check -- "$PART" --scale 5
       - uses: actions/upload-artifact@v4
         if: failure()
@@ -93,7 +93,7 @@ jobs:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
         with:
-          node-version: 24
+          node-version: 26
       - run: npm run test:all -- packages/e2e/test/local/explore
         env:
           ROUNDS: all
@@ -118,7 +118,7 @@ jobs:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
         with:
-          node-version: 24
+          node-version: 26
       - uses: mamba-org/setup-micromamba@v2
       - run: npm run e2e -- field --minutes 60 --server ${{ matrix.server }} ${{ matrix.flags }}
       - uses: actions/upload-artifact@v4

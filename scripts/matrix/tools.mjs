@@ -100,7 +100,7 @@ export const tools = [
   typescript('~5.0', node10),
   typescript('~5.4', node10),
   typescript('~5.9', node10),
-  typescript('7', { types: '24' }),
+  typescript('7', { types: '26' }),
   {
     name: "ioredis' own type tests",
     versionOf: 'ioredis',
@@ -110,10 +110,8 @@ export const tools = [
   },
   // One copy with that of the application, which has the newest.
   runtime('ioredis', { ioredis: '6' }, ['node']),
-  runtime('Node', { node: '22' }),
-  runtime('Node', { node: '24' }, ['node'], { here: true }),
-  runtime('Node', { node: '26' }),
-  ...['22.12', '24', '26'].map(register),
+  runtime('Node', { node: '26' }, ['node'], { here: true }),
+  ...['26.0', '26'].map(register),
   runtime('Bun', { bun: '1' }),
   runtime('Deno', { deno: '2' }, ['deno', 'run', '--allow-all']),
   {
@@ -128,7 +126,7 @@ export const tools = [
     packages: { vitest: '5' },
     uses: [{ name: 'defaults', commands: [['vitest', 'run', 'vitest.test.mjs']] }],
   },
-  testKit('node:test', { node: '24' }, ['node', '--test', 'job-queue.node-test.mjs']),
+  testKit('node:test', { node: '26' }, ['node', '--test', 'job-queue.node-test.mjs']),
   testKit('vitest', { vitest: '5' }, ['vitest', 'run', 'job-queue.test.mjs']),
   testKit('Jest', { jest: '30' }, [
     ...['node', '--experimental-vm-modules', 'node_modules/jest/bin/jest.js'],

@@ -23,8 +23,7 @@ function reachableTypes() {
   return files
 }
 
-/** All packages but the one that tells an older Node.js what `using` means. */
-const packages = /^(?!@oxc-project)[\w@]/
+const packages = /^[\w@]/
 
 const apart = {
   // An old Node.js has to be able to parse the file that checks its version.
@@ -61,7 +60,7 @@ for (const entry of ['index', 'otel/recorders', 'register/index', 'register/inst
     platform: 'node',
     external: [packages, ...(apart[entry] ?? []), ...features.map((feature) => `./${feature}.js`)],
     makeAbsoluteExternalsRelative: false,
-    transform: { target: 'node22' },
+    transform: { target: 'node26' },
     output: {
       dir: `lib/${entry}/..`,
       format: 'cjs',

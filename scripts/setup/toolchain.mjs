@@ -2,11 +2,8 @@ import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node
 import { delimiter, join } from 'node:path'
 import { root } from './paths.mjs'
 import { runQuietly, SetupError, say, tryQuietly } from './shell.mjs'
-import { isAtLeast, pinnedVersion } from './version.mjs'
+import { isAtLeast, OLDEST_NODE, pinnedVersion } from './version.mjs'
 
-// What undici 8 needs, which the Kubernetes client is built on.
-const oldestNode = '22.19.0'
-const fetchedNode = '24'
 const folder = join(root, '.toolchain')
 /** Written when what was fetched has been seen to run: the names and versions of it. */
 const ready = join(folder, 'ready.json')
@@ -19,7 +16,7 @@ export function setUpToolchain(env) {
   const result = { ...env, PATH: [...bins(wanted), env.PATH].join(delimiter) }
   if (missing.length === 0) return result
 
-  const because = wanted.node ? `, because Node ${process.versions.node} is older than ${oldestNode}` : ''
+  const because = wanted.node ? `, because Node ${process.versions.node} is older than ${OLDEST_NODE}` : ''
   say(`fetching ${missing.map(at).join(' and ')} into .toolchain/ for this workspace alone${because}`)
   // What was fetched for another Node stays: somebody may be running it.
   const tools = { ...fetched, ...wanted }
@@ -38,7 +35,7 @@ function bins({ node }) {
 function wantedTools() {
   const { packageManager } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'))
   const pnpm = pinnedVersion(packageManager)
-  return isAtLeast(process.versions.node, oldestNode) ? { pnpm } : { node: fetchedNode, pnpm }
+  return isAtLeast(process.versions.node, OLDEST_NODE) ? { pnpm } : { node: OLDEST_NODE, pnpm }
 }
 
 function fetchedTools() {
@@ -63,6 +60,6 @@ function mustRun([tool, version], env) {
   if (ok && isAtLeast(output, version)) return
   process.stderr.write(output)
   throw new SetupError(
-    `The ${tool} fetched from npm does not run on this machine: install Node ${oldestNode} or later yourself.`,
+    `The ${tool} fetched from npm does not run on this machine: install Node ${OLDEST_NODE} or later yourself.`,
   )
 }

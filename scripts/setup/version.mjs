@@ -1,3 +1,6 @@
+/** The version in `engines` of every package. */
+export const OLDEST_NODE = '26'
+
 /** `v22.12.0`, `7.0.15` or `24` as numbers: [major, minor, patch]. */
 function parseVersion(text) {
   const found = /(\d+)(?:\.(\d+))?(?:\.(\d+))?/.exec(text)

@@ -44,7 +44,7 @@ spec:
         seccompProfile: { type: RuntimeDefault }
       containers:
         - name: role-labels
-          image: {{ include "switchmaster.registry" . }}node:24-slim
+          image: {{ include "switchmaster.registry" . }}node:26-slim
           imagePullPolicy: {{ .Values.image.pullPolicy }}
           command: [ node, /scripts/role-labels.mjs ]
           env:

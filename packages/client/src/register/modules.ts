@@ -9,8 +9,8 @@ interface Loadable extends NodeJS.Module {
 
 /**
  * Reports each CommonJS module before its importer gets its exports. ioredis is CommonJS, so it passes here for `import`
- * too. `module.registerHooks()` could only rewrite its source, is missing before Node.js 22.15, and takes part in loading
- * every other module of the application.
+ * too. `module.registerHooks()` could only rewrite its source, and takes part in loading every other module of the
+ * application.
  */
 export const watchModules = (report: (module: NodeJS.Module, when: When) => void): void => {
   const { cache } = createRequire(process.execPath)

@@ -1,5 +1,5 @@
 /** The version in `engines` of the package. */
-export const NEEDED = '22.19'
+export const NEEDED = '26'
 
 /** Why this Node.js cannot run the command, or undefined if it can. `version` is as in `process.versions.node`. */
 export const nodeTooOld = (version: string): string | undefined =>

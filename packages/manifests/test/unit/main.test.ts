@@ -5,11 +5,11 @@ import { NEEDED, nodeTooOld } from '../../src/cli/node-version.js'
 import { guardOutput } from '../../src/cli/output.js'
 
 describe('a Node that is too old', () => {
-  it.each(['20.20.2', '22.18.9', '18.0.0', '9.0.0'])('is told apart: %s', (version) => {
+  it.each(['25.9.0', '24.21.0', '18.0.0', '9.0.0'])('is told apart: %s', (version) => {
     expect(nodeTooOld(version)).toBe(`Node.js ${NEEDED} or later is required, but this is ${version}.`)
   })
 
-  it.each(['22.19.0', '22.20.1', '24.0.0', '100.1.0'])('is not %s', (version) => {
+  it.each(['26.0.0', '26.15.1', '27.0.0', '100.1.0'])('is not %s', (version) => {
     expect(nodeTooOld(version)).toBeUndefined()
   })
 

@@ -108,7 +108,7 @@ it('leaves an old Node.js alone, and warns only where ioredis is loaded', async 
     "Object.defineProperty(process.versions, 'node', { value: '20.11.0' }); require('@switchmaster/client/register')"
   expect(await project.run(['-e', old], { SWITCHMASTER_UNKNOWN: '1' })).toMatchObject({ status: 0, stderr: '' })
   const { stderr } = await project.run(['-e', `${old}; require('ioredis-5')`])
-  expect(stderr).toMatch(/NOT_REPLACED.*22\.12 or later is required/)
+  expect(stderr).toMatch(/NOT_REPLACED.*26 or later is required/)
 })
 
 it.each(['require', 'import'])('%s() names the required Node.js before it loads newer syntax', async (load) => {
@@ -119,7 +119,7 @@ it.each(['require', 'import'])('%s() names the required Node.js before it loads 
       prototype._compile = function (...args) { return sources.push(args[0]) && compile.apply(this, args) }
       Promise.resolve().then(() => ${load}('${entry}')).catch(({ message }) => console.log(JSON.stringify({ message, sources })))`
     const { message, sources } = resultOf(await project.run(['-e', code]))
-    expect(message).toBe('@switchmaster/client: Node.js 22.12 or later is required, but this is 12.22.0.')
+    expect(message).toBe('@switchmaster/client: Node.js 26 or later is required, but this is 12.22.0.')
     expect(String(sources)).toContain('checkNode')
     expect(String(sources)).not.toMatch(/\?\.|\?\?|[|&]{2}=|#\w/)
   }

@@ -7,8 +7,7 @@ const STALL_MS = 100
 const SLOW_TURN_MS = 5
 
 const cpuMsSoFar = (): number => {
-  // Early releases of Node.js 22 can only measure the whole process.
-  const { user, system } = process.threadCpuUsage?.() ?? process.cpuUsage()
+  const { user, system } = process.threadCpuUsage()
   return (user + system) / 1000
 }
 

@@ -5,6 +5,6 @@ import { NEEDED, nodeTooOld } from '../../../src/cli/node-version.js'
 test('the command needs the Node.js that the package declares', () => {
   const { engines } = JSON.parse(readFileSync(new URL('../../../package.json', import.meta.url), 'utf8'))
   expect(engines.node).toBe(`>=${NEEDED}`)
-  for (const version of ['8.17.0', '20.20.2', '22.2.0', '22.18.9']) expect(nodeTooOld(version)).toContain(version)
-  for (const version of ['22.19.0', '22.100.0', '24.0.0']) expect(nodeTooOld(version)).toBeUndefined()
+  for (const version of ['8.17.0', '24.21.0', '25.9.0']) expect(nodeTooOld(version)).toContain(version)
+  for (const version of ['26.0.0', '26.15.1', '100.0.0']) expect(nodeTooOld(version)).toBeUndefined()
 })

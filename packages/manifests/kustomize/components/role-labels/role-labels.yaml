@@ -68,7 +68,7 @@ spec:
         seccompProfile: { type: RuntimeDefault }
       containers:
         - name: role-labels
-          image: node:24-slim
+          image: node:26-slim
           imagePullPolicy: IfNotPresent
           command: [node, /scripts/role-labels.mjs]
           env:

@@ -8,6 +8,7 @@ import { output } from '../../../../e2e/src/clusters/kind/run-tool.js'
 import { masterDeleted } from '../../../../e2e/src/clusters/kind/under-writers.js'
 import { test } from '../../../../e2e/test/kind/kind.js'
 import { underWriters } from '../hold/under-writers.js'
+import { loadNodeImage, NODE_IMAGE } from '../node-image.js'
 
 /** A quota that asks for limits, and defaults for who says none, as many namespaces have them. */
 const LIMITS = `
@@ -45,7 +46,7 @@ for (const port of [6379,6380,26379]) net.createServer((inward)=>{
 
 const MESH = {
   name: 'mesh',
-  image: 'node:24-slim',
+  image: NODE_IMAGE,
   imagePullPolicy: 'IfNotPresent',
   restartPolicy: 'Always',
   command: ['node', '-e', SIDECAR],
@@ -67,6 +68,7 @@ const inMesh = (objects: readonly KubernetesObject[]): KubernetesObject[] =>
   })
 
 test('a mesh: a native sidecar takes every connection, and hangs up where no server listens', async ({ start }) => {
+  await loadNodeImage()
   const cluster = await start({ hint: 'mesh', overlays: ['kind'], amend: inMesh })
   await underWriters(cluster, {
     scenario: 'in a mesh, pod of the master deleted',

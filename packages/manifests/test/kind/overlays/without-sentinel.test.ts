@@ -3,6 +3,7 @@ import { until } from '../../../../e2e/src/base/wait.js'
 import type { KindCluster } from '../../../../e2e/src/kind.js'
 import { test } from '../../../../e2e/test/kind/kind.js'
 import { BACKWARDS, PRINTABLE } from '../../printable.js'
+import { loadNodeImage } from '../node-image.js'
 
 /** What a program that knows nothing of Sentinel is answered by a Service. */
 const ask = async (it: KindCluster, service: string, ...command: readonly string[]): Promise<string> => {
@@ -37,6 +38,7 @@ test('haproxy: its Service is always the master', async ({ start }) => {
 })
 
 test('role-labels: one Service is always the master, the other one is the replicas', async ({ start }) => {
+  await loadNodeImage()
   const cluster = await start({ hint: 'labels', overlays: ['role-labels'] })
   await cluster.namespace.rolledOut('Deployment', 'redis-role-labels')
   await followsTheMaster(cluster, 'redis-rw')
@@ -54,6 +56,7 @@ test('role-labels: one Service is always the master, the other one is the replic
 test('passwords of all printable characters are changed and the servers restarted: both ways still lead to the master', {
   timeout: 900_000,
 }, async ({ start }) => {
+  await loadNodeImage()
   const overlays = ['haproxy', 'role-labels']
   const { namespace } = await start({ hint: 'changed', overlays, password: PRINTABLE, sentinelPassword: BACKWARDS })
   for (const name of overlays) await namespace.rolledOut('Deployment', `redis-${name}`)

@@ -11,7 +11,7 @@ import { type Closure, closureOf } from './closure.js'
 /** What the agent and the clients it writes with import. */
 const WANTED = new Set(['@switchmaster/client', 'ioredis', 'iovalkey', 'redis'])
 
-const BASE_IMAGE = 'node:24-slim'
+const BASE_IMAGE = 'node:26-slim'
 const IMAGE = 'switchmaster-agent'
 
 /** The base may have to be pulled first. */
