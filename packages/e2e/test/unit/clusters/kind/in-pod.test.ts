@@ -1,4 +1,5 @@
 import { PassThrough } from 'node:stream'
+import { buffer } from 'node:stream/consumers'
 import { expect, test } from 'vitest'
 import { readLines, writeLine } from '../../../../src/base/json-lines.js'
 import { packHistory, unpackHistory } from '../../../../src/clusters/kind/in-pod/pack.js'
@@ -11,7 +12,7 @@ test('values arrive as they were written, whatever the pieces they come in', asy
   const sent = [{ a: 'ä\n€' }, 'x'.repeat(1_000), null, [1, 2]]
   const text = new PassThrough()
   for (const value of sent) writeLine(text, value)
-  const bytes = text.read() as Buffer
+  const bytes = await buffer(text.end())
   for (let i = 0; i < bytes.length; i += 3) stream.write(bytes.subarray(i, i + 3))
   stream.end()
   await new Promise((resolve) => stream.on('end', resolve))
