@@ -2,8 +2,8 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { SyntaxKind } from 'typescript/unstable/ast'
-import { API, SignatureKind, SymbolFlags } from 'typescript/unstable/sync'
+import { SyntaxKind } from 'typescript/ast'
+import { API, SignatureKind, SymbolFlags } from 'typescript/sync'
 
 /** A generic type can expand without ever repeating itself. */
 const MAX_DEPTH = 10
@@ -68,7 +68,7 @@ export function typesOf(entries, snapshot, followsAll = false) {
   writeFileSync(config, JSON.stringify({ compilerOptions, files: Object.values(entries) }))
   const api = new API({ cwd: folder })
   try {
-    const { program, checker } = api.updateSnapshot({ openProjects: [config] }).getProject(config)
+    const { program, checker } = api.createSnapshot({ openProjects: [config] }).getConfiguredProject(config)
     const exported = Object.entries(entries).flatMap(([subpath, file]) =>
       checker.getExportsOfModule(checker.getSymbolAtLocation(program.getSourceFile(file))).map((alias) => ({
         subpath,
