@@ -134,8 +134,19 @@ export const installStages = (setting: Setting): Stages => {
 }
 
 /** `from()` needs this too, on a client for which it is no stage. */
-export const openReads = ({ client, redis, origin, connector }: Setting, { session, delivery }: Stages): ClientReads =>
-  new (loadReads().ClientReads)({ client, redis, session, connector, delivery, resolved: origin.resolved })
+export const openReads = (
+  { client, redis, origin, connector }: Setting,
+  { session, delivery, once }: Stages,
+): ClientReads =>
+  new (loadReads().ClientReads)({
+    client,
+    redis,
+    session,
+    connector,
+    delivery,
+    resolved: origin.resolved,
+    hiddenKeys: once?.hiddenKeys,
+  })
 
 const autoPipeliningOf = ({ options }: Adapter): AutoPipelineCounter | undefined =>
   options.enableAutoPipelining ? new AutoPipelineCounter(options) : undefined

@@ -16,7 +16,9 @@ export const namedKeys = (command: Keyed): ReadonlyArray<string | Buffer> => {
 
 /** The keys of a command as far as its arguments show them. `session/ordering.ts` adds those of scripts and transactions. */
 export const keysOf = (command: Keyed): Keys => {
-  const { name, control, isKeyless, isHarmless } = specOf(command)
+  const { name, control, isKeyless, isHarmless, usesOneKey } = specOf(command)
+  // Asking ioredis for the keys would take as long as the rest of a command's path.
+  if (usesOneKey && command.args.length > 0) return [String(command.args[0])]
   if (isKeyless || isHarmless || (control !== undefined && control !== 'watch')) return []
   // SORT finds further keys by their patterns.
   if (name === 'sort' || name === 'sort_ro') return 'any'

@@ -59,6 +59,12 @@ export interface Spec {
   readonly setsExpiry: boolean
   /** It empties a database, or swaps it with another. */
   readonly replacesDatabase: boolean
+  /** It lists or counts the keys of a database. */
+  readonly listsKeys: boolean
+  /** Its reply can be as large as the keys that it names, or as the database. */
+  readonly returnsMuch: boolean
+  /** Its first argument is known to be the only key that it reads or changes. */
+  readonly usesOneKey: boolean
   /** None of its arguments is a key. */
   readonly isKeyless: boolean
   /** It is known not to write even if the server's table is not available. */
@@ -101,6 +107,8 @@ export type Batching =
   | 'timed'
   /** It can take long, or delete a stream for which a client is waiting. */
   | 'slow'
+  /** It can give a blocked client something to take from its first key, which that client cannot move elsewhere. */
+  | 'wakes-key'
   /** It can give a blocked client something to take. */
   | 'wakes'
 
@@ -108,6 +116,8 @@ export type Batching =
 export type ScriptReply =
   /** Nothing: ioredis decodes the RESP2 and the RESP3 form alike. */
   | 'plain'
+  /** The reply is usually OK, and never a number, so a number stands for that. */
+  | 'status'
   /** The reply is the new value of a key or field, which a Lua number may be too small for. */
   | 'counter'
   /** The reply is such a value and its increment, or two doubles. */
@@ -212,13 +222,23 @@ const BATCHING: Column<Batching> = {
   slow: `del unlink delex delifeq getdel hgetdel lpop rpop lmpop lrem lset ltrim spop sdiffstore sinterstore sunionstore
     zpopmin zpopmax zmpop zremrangebylex zremrangebyrank zremrangebyscore bitop pfmerge xtrim xackdel xdelex
     setrange setbit bitfield ardelrange arring vadd vrem vsetattr`,
-  wakes: `lpush rpush lpushx rpushx linsert lmove lmovem rpoplpush zadd zincrby zmove zdiffstore zinterstore zunionstore
-    zrangestore geoadd geosearchstore xadd xsetid xgroup xclaim xautoclaim xreadgroup xnack rename renamenx copy move restore
+  'wakes-key': 'zadd zincrby geoadd xadd',
+  wakes: `lpush rpush lpushx rpushx linsert lmove lmovem rpoplpush zmove zdiffstore zinterstore zunionstore
+    zrangestore geosearchstore xsetid xgroup xclaim xautoclaim xreadgroup xnack rename renamenx copy move restore
     restore-asking`,
 }
 
+/** Those of these that change only their first key read no other. */
+const ON_ONE_KEY = [
+  BATCHING.fast,
+  BATCHING.timed,
+  BATCHING['wakes-key'],
+  'zremrangebyscore zremrangebyrank',
+] as string[]
+
 // Every other command that can share a batch is `plain` too.
 const SCRIPT_REPLY: Column<ScriptReply> = {
+  status: 'set setex psetex mset hmset lset ltrim rename',
   counter: 'incr decr incrby decrby hincrby',
   increment: 'increx',
   wide: 'expiretime pexpiretime arinsert arring arcount',
@@ -246,6 +266,10 @@ const EFFECT: Column<Effect> = {
 // Every blocking command receives too.
 const RECEIVING = `lpop rpop lmpop lmove lmovem rpoplpush spop zpopmin zpopmax zmpop zmove xrange xrevrange xclaim
   xautoclaim`
+
+const RETURNING_MUCH = `get mget getex getdel getset sort hscan sscan zscan scan keys hgetall hkeys hvals hrandfield lrange lpos smembers srandmember sdiff sinter sunion zrange zrangebylex
+  zrangebyscore zrevrange zrevrangebylex zrevrangebyscore zrandmember zdiff zinter zunion geosearch georadius_ro
+  georadiusbymember_ro xrange xrevrange xread dump sort_ro getrange substr argetrange vrange`
 
 const SERVER_LOCAL = `${SCANS} clusterscan memory object pfcount touch bf.scandump cf.compact cf.scandump ft.config _ft.config
   ft.cursor ft.debug _ft.debug ft.dictadd ft.dictdel graph.config graph.slowlog`
@@ -292,6 +316,9 @@ const describe = (givenName: string): Spec => {
     scans: isIn(SCANS),
     setsExpiry: isIn('expire pexpire expireat pexpireat'),
     replacesDatabase: isIn('flushall flushdb swapdb'),
+    listsKeys: isIn('keys scan randomkey dbsize'),
+    returnsMuch: isIn(RETURNING_MUCH),
+    usesOneKey: cache === 'reads-key' || (cache === undefined && changedKeys === 1 && isIn(...ON_ONE_KEY)),
     isKeyless: isIn(MESSAGES, 'script function'),
     isHarmless: isIn(HARMLESS),
     isServerLocal: isIn(SERVER_LOCAL),

@@ -126,7 +126,7 @@ export class Waiter {
     if (socket !== (this.#socket ?? socket)) return void this.#restart()
     this.#socket = socket
     const { confirmed } = loop
-    const error = round.read(replies)
+    const { error } = round.read(replies)
     if (error && delivery && isDemoted(error)) {
       // No other command of a round is refused by a replica, so the next round would be sent there again.
       delivery.changeover.refused()

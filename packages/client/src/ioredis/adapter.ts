@@ -8,7 +8,16 @@ import { commandTimedOut } from '../base/errors.js'
 import { explainWait, type WaitFacts } from '../base/wait-reason.js'
 import { blocks } from '../commands/blocking.js'
 import { specOf } from '../commands/spec.js'
-import { type FollowUp, type Item, inside, keepBytes, prepareWrite, type Sendable, WrittenItem } from './command.js'
+import {
+  type FollowUp,
+  type Item,
+  inside,
+  keepBytes,
+  prepareWrite,
+  type Sendable,
+  WrittenItem,
+  wantsText,
+} from './command.js'
 import { type DecoderOptions, decodingListener } from './decoder.js'
 import { hasLoadedData, isCompletePush, readDirectly } from './input.js'
 import type { Auth, Internals, ReplyHandler } from './internals.js'
@@ -597,9 +606,10 @@ export class Adapter {
 
   /** A stage that writes to the socket matches the replies itself, and ioredis expects Buffers in a subscription. */
   readonly #wantsText = (): boolean => {
+    if (this.#writer) return this.#writer.wantsText?.() === true
     const command = this.#client.commandQueue.peekFront()?.command
-    if (command === undefined || this.#writer || this.#isMonitor || this.isResp2Subscriber) return false
-    return inside(command).wantsText === true && !specOf(command).subscription
+    if (command === undefined || this.#isMonitor || this.isResp2Subscriber) return false
+    return wantsText(command) && !specOf(command).subscription
   }
 
   #message(data: unknown): void {

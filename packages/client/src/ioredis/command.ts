@@ -466,6 +466,9 @@ export const detach = ({ command, select }: Item): Item => {
   return select === undefined ? { command } : { command, select }
 }
 
+/** Whether a command may be resolved with text in place of Buffers. */
+export const wantsText = (command: Sendable): boolean => inside(command).wantsText === true
+
 /** How ioredis decodes the strings of a command's reply; nothing if it returns Buffers. */
 export const encodingOf = (command: Sendable): string | null | undefined => inside(command).replyEncoding
 

@@ -37,6 +37,8 @@ export interface Stage {
   send?(command: Sendable, stream: unknown, next: Send): unknown
   /** Gets the bytes of each command in place of the socket, after `Adapter.takeSocket()`. */
   write?(command: Sendable, data: Data): void
+  /** For the stage with `write`: whether it wants the strings of the next reply as text. */
+  wantsText?(): boolean
   /** Returns a filter for the bytes that arrive on a new socket. */
   input?(socket: Readable, next: Input): Input
   /** Gets each reply before it is matched to a command. Returns whether it has taken the reply. */

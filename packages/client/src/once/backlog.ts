@@ -16,6 +16,12 @@ export class Backlog {
   added = 0
   /** The entries by their promises, up to the sequence number `upTo`. It is filled only when one is looked for. */
   #index: { readonly entries: WeakMap<Promise<unknown>, Entry>; upTo: number } | undefined
+  /** The sequence number of the last read. */
+  #lastRead = 0
+
+  get hasReadBehindFirst(): boolean {
+    return this.first !== undefined && this.#lastRead > this.first.sequence
+  }
 
   /** Whether the next delivery or the next send needs the replicas. */
   get isHeldByWrite(): boolean {
@@ -25,6 +31,7 @@ export class Backlog {
   add(entry: Entry): void {
     if (this.last) this.last.next = entry
     entry.sequence = ++this.added
+    if (entry.kind === 'read') this.#lastRead = entry.sequence
     entry.previous = this.last
     this.last = entry
     this.first ??= entry

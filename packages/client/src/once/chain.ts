@@ -1,9 +1,12 @@
 import { specOf } from '../commands/spec.js'
 import { serverOf } from '../server/description.js'
-import { type MarkerProgress, progressOf } from '../writes/marker-evidence.js'
+import { parseInfo } from '../server/info.js'
+import { connectedReplicas, replicationIn } from '../server/replication.js'
+import { DONE, type MarkerProgress, progressOf } from '../writes/marker-evidence.js'
 import { warnOfUnkeptReplies } from './errors.js'
-import { encode, isError, obstacleOf, type Progress, readProgress } from './marker.js'
+import { type Creation, encode, isError, obstacleOf, type Progress, readProgress } from './marker.js'
 import type { ConnectionParts } from './parts.js'
+import { REPLICAS } from './read-check.js'
 import { isStoredAs, type Receipt } from './receipts.js'
 
 /** What the marker showed at its last reset. `ticket` covers all of that. */
@@ -19,6 +22,13 @@ type State =
   | { readonly type: 'resetting' }
   | ({ readonly type: 'linked' } & Link)
 
+/** Takes the reply to an INFO behind the reset. Without a replica, nothing shows that a write could be confirmed. */
+const creationIn = (reply: unknown, position: number): Creation | undefined => {
+  const info = parseInfo(isError(reply) ? '' : String(reply))
+  const { history, offset } = replicationIn(info)
+  return connectedReplicas(info).some(({ isOnline }) => isOnline) ? { history, offset, position } : undefined
+}
+
 /** Follows whether the marker on one connection's server has the link that the next batch expects, and resets it if not. */
 export class Chain {
   /** A position that the marker on this server is known to have reached. */
@@ -26,16 +36,26 @@ export class Chain {
   readonly #parts: ConnectionParts
   readonly #onRefused: (error: Error) => void
   readonly #found = Promise.withResolvers<MarkerProgress | undefined>()
-  #state: State = { type: 'broken', isDue: true }
+  #state: State
+  /** Whether a reset has succeeded on this connection. */
+  #hasLinked = false
+  /** Where this connection has last created the marker. */
+  #creation: Creation | undefined
+  /** Whether an earlier connection has used the marker. */
+  readonly #isInherited: boolean
   /** The ticket that covers the existence of the marker; `undefined` until this connection has reset that marker. */
   #ticket: number | undefined
   #isPermitted = false
   #hasLooked = false
   #hasReset = false
+  #isChecking = false
+  #isFinishing = false
 
   constructor(parts: ConnectionParts, onRefused: (error: Error) => void) {
     this.#parts = parts
     this.#onRefused = onRefused
+    this.#isInherited = parts.marker.isInUse
+    this.#state = { type: 'broken', isDue: this.#isInherited }
   }
 
   /** What the marker showed when this connection was opened. */
@@ -47,6 +67,11 @@ export class Chain {
     return this.#state.type === 'resetting'
   }
 
+  /** Whether the server has yet to show that the user may keep a marker. */
+  get isChecking(): boolean {
+    return this.#isChecking || this.isResetting
+  }
+
   get link(): Link | undefined {
     return this.#state.type === 'linked' ? this.#state : undefined
   }
@@ -54,7 +79,16 @@ export class Chain {
   /** Resets the marker if that is needed and allowed, and returns whether a batch may follow. */
   ensureLinked(): boolean {
     if (this.#state.type === 'broken' && this.#parts.obstacles.mayWrite) this.#reset()
-    return this.#state.type === 'linked'
+    return this.#state.type === 'linked' || (this.#isFinishing && this.isResetting)
+  }
+
+  /**
+   * The connection is about to end. If these are the client's first writes, they follow the reset without waiting for it,
+   * because they will not be retried. Only its reply would show whether the user may run scripts.
+   */
+  finish(): void {
+    this.#isFinishing = !this.#isInherited && !this.#hasLinked
+    if (this.#isFinishing) this.#parts.recorder.isEnabled = false
   }
 
   /** Sends what is due without a write. The connection must be free. */
@@ -62,6 +96,12 @@ export class Chain {
     if (!this.#hasLooked) this.#look()
     if (!this.#parts.marker.isOwn && this.#isMarkerUnused) this.#renameMarker(false)
     if (this.#state.type === 'broken' && this.#state.isDue) this.ensureLinked()
+  }
+
+  /** A write is being sent. Until then, what the last master has shown holds for the marker in each database of this one. */
+  beforeWrite(history: string | undefined): void {
+    const { marker } = this.#parts
+    marker.creation = this.#creation ?? (marker.creation?.history === history ? marker.creation : undefined)
   }
 
   break(isDue = false): void {
@@ -78,7 +118,7 @@ export class Chain {
   /** The connection must be free. */
   deleteMarker(): void {
     const { marker, wire } = this.#parts
-    if (marker.isContested) return
+    if (marker.isContested || !marker.isInUse) return
     this.break()
     const commands = marker.deletion()
     wire.request(commands.join(''), commands.length)
@@ -94,7 +134,8 @@ export class Chain {
 
   /** Whether this connection has fenced the lost ones, and no command depends on what the marker shows. */
   get #isMarkerUnused(): boolean {
-    const { backlog, session, hasDoubts } = this.#parts
+    const { backlog, session, hasDoubts, marker } = this.#parts
+    if (!marker.isInUse) return true
     if (this.#ticket === undefined || this.isResetting || session.isWatchedOnServer || hasDoubts()) return false
     for (const entry of backlog) if (!entry.isWaiting || entry.position) return false
     const { first } = backlog
@@ -102,8 +143,8 @@ export class Chain {
   }
 
   /** The client has become another user, whose replies the previous one must not read. One that only reads needs no marker. */
-  #renameMarker(isDue: boolean): void {
-    this.#parts.marker.rename()
+  #renameMarker(isDue: boolean, hasKeyPrefix = false): void {
+    this.#parts.marker.rename(hasKeyPrefix)
     this.#isPermitted = false
     this.markerReplaced(isDue)
   }
@@ -113,16 +154,53 @@ export class Chain {
     const { marker, wire } = this.#parts
     const { exactFrom } = marker
     this.#hasLooked = true
-    wire.request(encode('zscore', marker.key, 'done'), 1, ([score]) =>
-      this.#found.resolve(progressOf(score, exactFrom)),
-    )
+    if (!marker.isInUse) {
+      this.#found.resolve(undefined)
+      this.#checkPermissions()
+    } else
+      wire.request(encode('zscore', marker.key, DONE), 1, ([score]) =>
+        this.#found.resolve(progressOf(score, exactFrom)),
+      )
+  }
+
+  /** Reports a missing permission when the client connects, without creating the marker. */
+  #checkPermissions(): void {
+    const { marker, wire, durable, session, onReset } = this.#parts
+    const { key } = marker
+    if (session.isWatchedOnServer) {
+      onReset(undefined)
+      return
+    }
+    const checks = [...marker.permissionChecks(durable !== undefined), encode('zscore', key, DONE)]
+    this.#isChecking = true
+    wire.request(checks.join(''), checks.length, (replies) => {
+      const error = replies.find(isError)
+      this.#isChecking = false
+      // A reset has begun meanwhile, and makes the same checks.
+      if (marker.isInUse) return
+      this.#isPermitted = !error && key === marker.key
+      if (this.#triesKeyPrefix(error, false)) this.#hasLooked = false
+      else onReset(error)
+    })
+  }
+
+  /** Returns whether a name that the user may not use has moved among the application's keys. It moves back if that fails too. */
+  #triesKeyPrefix(error: Error | undefined, isDue: boolean): boolean {
+    const { marker } = this.#parts
+    const { mayTakeKeyPrefix, hasKeyPrefix, isAccepted } = marker
+    if (!error || obstacleOf(error) !== 'forbidden') return false
+    if (mayTakeKeyPrefix) this.#renameMarker(isDue, true)
+    else if (hasKeyPrefix && !isAccepted) this.#renameMarker(false)
+    return mayTakeKeyPrefix
   }
 
   #reset(): void {
-    const { session, marker, durable, oldConnections, onReset, wire, rounds, recorder, obstacles } = this.#parts
+    const { redis, session, marker, durable, oldConnections, onReset, hasDoubts } = this.#parts
+    const { wire, rounds, recorder, obstacles } = this.#parts
     const { permissions } = this.#parts.connector
     let busy: Error | undefined
-    const history = serverOf(this.#parts.redis.socket)?.replication?.history
+    const server = serverOf(redis.socket)?.replication
+    const history = server?.history
     if (!this.#hasReset)
       oldConnections.opened({ wire, marker, permissions, history, isWatching: session.isWatchedOnServer }, (error) => {
         busy = error
@@ -131,16 +209,23 @@ export class Chain {
     this.#hasReset = true
     // The check of permissions would end the application's WATCH.
     const checks = this.#isPermitted || session.isWatchedOnServer ? [] : marker.permissionChecks(durable !== undefined)
-    const commands = [...checks, ...marker.reset()]
+    const position = marker.lastUncertain(server)
+    const commands = [...checks, ...marker.reset(position)]
     const resetting: State = { type: 'resetting' }
-    // A marker that the next master lacks would leave the first batch in doubt, so writes wait until the replicas have it.
-    const isFirst = this.#ticket === undefined
-    let ticket = this.#ticket ?? rounds.issueBarrier()
+    // What the marker shows of an earlier connection holds only once the replicas have it.
+    const isRecovering = hasDoubts() || (this.#isInherited && !this.#hasLinked)
+    const isCovered = this.#ticket === undefined && isRecovering
+    let ticket = this.#ticket ?? (isCovered ? rounds.issueBarrier() : 0)
     this.#state = resetting
     let replies: readonly unknown[] = []
     wire.request(commands.join(''), commands.length, (all) => {
       replies = all
     })
+    let creation: Creation | undefined
+    if (server && this.#ticket === undefined)
+      wire.request(REPLICAS, 1, ([reply]) => {
+        creation = creationIn(reply, position)
+      })
     this.emptyHoldingList()
     const receipts: Receipt[] = []
     for (const receipt of marker.receipts.inDoubt(marker.delivered))
@@ -156,9 +241,14 @@ export class Chain {
       if (this.#state !== resetting) return
       // The commands in doubt are then uncertain, as with any marker that is missing.
       if (error && !marker.isOwn && obstacleOf(error) === 'forbidden') return this.#renameMarker(true)
+      if (this.#triesKeyPrefix(error, true)) return
       if (error) this.break()
       else {
-        if (wasMissing && !isFirst) ticket = rounds.issueBarrier()
+        // A marker that the next master lacks would leave the first batch in doubt, unless the offsets can tell.
+        if (wasMissing && !isCovered && !creation) ticket = rounds.issueBarrier()
+        if (wasMissing && creation) this.#creation = creation
+        marker.isAccepted = true
+        this.#hasLinked = true
         const progress = readProgress(replies.at(-1), stored, receipts)
         this.#ticket = ticket
         this.#state = { type: 'linked', progress, ticket }

@@ -4,6 +4,7 @@ import { reading } from '../base/reading.js'
 import { blocks } from '../commands/blocking.js'
 import { changesData } from '../commands/command-table.js'
 import { effectOf, showsData } from '../commands/effects.js'
+import { mayReturnMuch } from '../commands/reply-size.js'
 import { specOf } from '../commands/spec.js'
 import { heldTooMuch, promotionPending, withOutcome } from '../delivery/errors.js'
 import type { PolicyWaitFacts } from '../delivery/options.js'
@@ -11,7 +12,7 @@ import { endsConnection } from '../delivery/retry/refusal.js'
 import { isSuspect } from '../delivery/suspects.js'
 import { notAcknowledging, notReached } from '../durable/errors.js'
 import { connectionClosed } from '../ioredis/adapter.js'
-import type { Item, Sendable } from '../ioredis/command.js'
+import { type Item, type Sendable, wantsText } from '../ioredis/command.js'
 import { transformed } from '../ioredis/results.js'
 import type { ReplicationInfo } from '../server/replication.js'
 import { membershipOf, transactionOf } from '../session/transactions.js'
@@ -22,7 +23,9 @@ import { endWait, isUnblocked, unblocking } from './end-wait.js'
 import { type Entry, GONE, isExec, isWrite, REJECTED } from './entry.js'
 import { fallenBehind, masterInDoubt, readUnconfirmed, replyGone, undecidedInTime } from './errors.js'
 import { Hazards } from './hazards.js'
+import { listsKeys } from './hidden-keys.js'
 import type { Storage } from './lua.js'
+import { OK, QUEUED } from './marker.js'
 import { userAfter } from './names.js'
 import { Obstacles, RETRY_MS } from './obstacles.js'
 import type { ClientParts, ConnectionParts } from './parts.js'
@@ -53,6 +56,10 @@ const abandonedFrom = (first: Entry): Entry[] => {
   return isExec(command) && command.isSettled && state !== 'in-doubt' && !transactionOf(command)?.watch ? members : []
 }
 
+/** Such a read takes so long that the round trip hardly matters for which it holds up a write. */
+const isLarge = ({ restriction, call }: Entry): boolean =>
+  restriction === 'no-script' || (specOf(call).listsKeys && mayReturnMuch(call))
+
 /**
  * One connection of a client with `resend: 'once'`. It decides when each entry of the backlog is sent and on which route, and
  * delivers its reply when that is safe. Every event ends in {@link advance}.
@@ -68,12 +75,14 @@ export class Channel {
   readonly #suspects: SuspectCheck
   /** `finishing` sends without waiting. From `ending` on, which follows QUIT and `disconnect()`, nothing more is written. */
   #phase: 'open' | 'finishing' | 'ending' | 'closed' = 'open'
-  #stopPolling: (() => void) | undefined
+  #poll: { readonly ms: number; readonly cancel: () => void } | undefined
   #stopIdling: (() => void) | undefined
   #stopRefreshing: () => void = () => {}
   /** The direct commands that were sent last. Nothing else is sent until they have their replies. */
   #direct: { readonly commands: readonly Sendable[]; isRunning: boolean } | undefined
   #stall: Stall | undefined
+  /** The sequence number of the last RANDOMKEY, which may have to draw again before the writes behind it. */
+  #lastDraw = 0
   #disconnectedAt = Number.NEGATIVE_INFINITY
 
   constructor(client: ClientParts) {
@@ -93,7 +102,11 @@ export class Channel {
     const obstacles = new Obstacles(clock, rounds, this.#reads)
     this.#parts = { ...client, backlog, wire, recorder, rounds, hazards, obstacles }
     this.#sender = new Sender(this.#parts, (transaction) => this.#transactions.rejected(transaction))
-    this.#transactions = new Transactions(this.#parts, this.#sender)
+    this.#transactions = new Transactions(
+      this.#parts,
+      this.#sender,
+      (multi) => !this.#isOverdue(multi) && this.#passesChecks(multi),
+    )
     this.#awaitDirect(redis.queues.in('in-flight'))
     this.#refreshLater()
     this.#advance()
@@ -132,8 +145,8 @@ export class Channel {
     return this.wire.isEndedByServer && clock.now() - this.#disconnectedAt < connector.watch.withLatency(PROMPT_END_MS)
   }
 
-  get isResetting(): boolean {
-    return this.#sender.chain.isResetting
+  get isChecking(): boolean {
+    return this.#sender.chain.isChecking
   }
 
   /** Passes a reply to the wire, and returns whether that has requested it. */
@@ -164,7 +177,7 @@ export class Channel {
   finish(): void {
     if (!this.#mayUseSocket) return
     this.#phase = 'finishing'
-    this.#sender.openWindow()
+    this.#sender.finish()
     this.#parts.rounds.finish()
     this.#dispatch()
     if (this.#isFree) this.#sender.chain.deleteMarker()
@@ -197,7 +210,7 @@ export class Channel {
 
   close(): void {
     this.#phase = 'closed'
-    this.#stopPolling?.()
+    this.#poll?.cancel()
     this.#stopIdling?.()
     this.#stopRefreshing()
   }
@@ -235,7 +248,7 @@ export class Channel {
     this.#overtake()
     if (this.#isFree) this.#reads.maintain(wire)
     if (this.#isFree) this.#suspects.maintain(wire)
-    if (rounds.isDue(backlog.isHeldByWrite) && this.#isFree) rounds.send()
+    if (this.#isFree) rounds.maintain(backlog.isHeldByWrite)
     wire.flush()
     if (wire.owed > 0 || this.#direct?.isRunning) redis.expectData()
     if (backlog.first && !this.#direct?.isRunning && !this.#sender.isBlocked) this.#awaitProgress()
@@ -255,16 +268,21 @@ export class Channel {
       if (redis.isSubscriber) void delivery.changeover.handOver()
       else connector.halfClose()
     }
-    this.#stopPolling ??= clock.after(RETRY_MS, () => {
-      this.#stopPolling = undefined
+    const ms = Math.min(RETRY_MS, rounds.intervalMs ?? RETRY_MS)
+    if (this.#poll && this.#poll.ms <= ms) return
+    this.#poll?.cancel()
+    const cancel = clock.after(ms, () => {
+      this.#poll = undefined
       this.advance()
     })
+    this.#poll = { ms, cancel }
   }
 
   #refreshLater(): void {
     const { clock, marker } = this.#parts
     this.#stopRefreshing = clock.after(marker.ttlMs / 4, () => {
-      if (!this.isResetting) this.#sender.chain.break(true)
+      const { chain } = this.#sender
+      if (marker.isInUse && !chain.isResetting) chain.break(true)
       this.#refreshLater()
       this.advance()
     })
@@ -279,6 +297,7 @@ export class Channel {
     // Direct commands have left the backlog, but are still first in ioredis' queue.
     if (this.#direct?.isRunning) return false
     for (let entry = first; entry?.state === 'replied' && entry.ticket <= releasable; entry = backlog.first) {
+      if (this.#replacesMarker(entry)) break
       if (entry.route === 'script' || entry.hasReceipt || entry.isStored) this.#dropLater(entry.position)
       this.#pass(entry)
     }
@@ -287,7 +306,7 @@ export class Channel {
 
   /** Passes the reply of an entry to ioredis, whose first command in flight it must be. */
   #pass(entry: Entry): void {
-    const { redis, rounds } = this.#parts
+    const { redis, rounds, hiddenKeys } = this.#parts
     const { reply, ticket } = entry
     const command: Sendable & Placement = entry.command
     const { unbatched } = entry.route ? entry : (entry.earlier ?? entry)
@@ -300,7 +319,17 @@ export class Channel {
     if (redis.queues.inFlight.peekFront()?.command !== command) return
     if (reply === GONE) redis.conclude(replyGone(command.name))
     else if (reply === REJECTED) redis.conclude(reply)
-    else redis.deliver(reply)
+    else if (reply === OK && wantsText(command)) redis.deliver('OK')
+    else if (reply === QUEUED && wantsText(command)) redis.deliver('QUEUED')
+    else redis.deliver(listsKeys(command) ? hiddenKeys.withoutMarkers(command, reply) : reply)
+  }
+
+  /** Whether the reply has to wait for another random key. A connection that is ending can no longer ask for one. */
+  #replacesMarker(entry: Entry): boolean {
+    const { hiddenKeys, wire } = this.#parts
+    if (this.#phase !== 'open' || !listsKeys(entry.command) || !hiddenKeys.hasDrawnMarker(entry)) return false
+    if (this.#isFree) hiddenKeys.drawAgain(entry, wire)
+    return true
   }
 
   /** The marker no longer needs the replies up to this position. The next batch drops them, or else a timer. */
@@ -315,30 +344,34 @@ export class Channel {
   }
 
   /**
-   * Limits the commands that wait. Behind an obstacle, it also serves the reads that depend on no waiting write. Without one,
-   * every command keeps its place.
+   * Limits the commands that wait. Behind an obstacle or a slow confirmation, it also serves the reads that depend on no
+   * waiting write. Otherwise every command keeps its place.
    */
   #overtake(): void {
-    const { redis, session, connector, clock, obstacles, backlog, wire, recorder } = this.#parts
+    const { redis, session, connector, clock, obstacles, backlog, wire, recorder, rounds } = this.#parts
     const { since: stalledSince, behindSince } = obstacles
-    const since = stalledSince ?? behindSince
-    if (since === undefined || backlog.last === undefined) {
+    const limitedSince = stalledSince ?? behindSince
+    const isSlow = limitedSince === undefined && backlog.hasReadBehindFirst && rounds.isSlow
+    if ((limitedSince === undefined && !isSlow) || backlog.last === undefined) {
       this.#stall = undefined
       return
     }
-    const isStalled = stalledSince !== undefined
-    if (isStalled ? this.#isOccupied || redis.isResp2Subscriber : backlog.last.since < since) return
+    const [isStalled, since] = [stalledSince !== undefined, limitedSince ?? 0]
+    const servesReads = isStalled || isSlow
+    if (servesReads ? this.#isOccupied || redis.isResp2Subscriber : backlog.last.since < since) return
     const now = clock.now()
-    const terms = { since, hasLimits: !obstacles.isCatchingUp, holdsReads: this.#reads.failingSince !== undefined }
+    const hasLimits = !isSlow && !obstacles.isCatchingUp
+    const terms = { since, hasLimits, holdsReads: this.#reads.failingSince !== undefined }
     const isValid = (): boolean => this.#stall?.isValid(terms, now) === true
     const mayPass = (read: Entry): boolean =>
       !blocks(read.call) &&
       !isSuspect(read.command) &&
+      !listsKeys(read.command) &&
       !this.#sender.isDurableRead(read.command) &&
       !(terms.holdsReads && showsMastersData(read))
     const sourceOf = (command: Sendable): string | undefined => recorder.scriptOf(command)?.source
     if (!isValid() && (this.#stall?.isReplaceable(now) ?? true))
-      this.#stall = new Stall(backlog, terms, now, isStalled ? mayPass : undefined, sourceOf)
+      this.#stall = new Stall(backlog, terms, now, servesReads ? mayPass : undefined, sourceOf)
     const stall = this.#stall
     if (!stall || !isValid()) return
     const { excess, leaving } = stall.examine(connector.access.settings.failover, session.isWatchedOnServer)
@@ -347,9 +380,10 @@ export class Channel {
       for (const entry of excess) if (!entry.hasReply) this.#sender.reject(entry, error)
     }
     for (const entry of leaving) entry.setReply(REJECTED)
-    for (let read = stall.nextUnsent(); read && this.#isFree && wire.owed < MAX_OWED; read = stall.nextUnsent()) {
-      const entry = read
-      if (!this.#reads.allows(entry)) break
+    // The server runs the commands in their order unless there is an obstacle.
+    while (isStalled && this.#isFree && wire.owed < MAX_OWED) {
+      const entry = stall.nextUnsent()
+      if (!entry || !this.#reads.allows(entry)) break
       entry.markSent('plain')
       if (entry.command.followUp) wire.followUps.push(entry.command.followUp)
       recorder.addUnscripted(entry)
@@ -393,7 +427,11 @@ export class Channel {
       if (entry === this.backlog.first) this.#sendDirect()
       return false
     }
-    if (this.#rejectIfOverdue(entry)) return true
+    if (this.#isOverdue(entry)) {
+      const { clock, obstacles } = this.#parts
+      this.#rejectExpired(entry, fallenBehind(clock.now() - Number(obstacles.behindSince)))
+      return true
+    }
     if (!this.#passesChecks(entry)) return false
     if (entry.kind === 'member') return this.#transactions.step(entry)
     if (entry.state === 'in-doubt') return this.#stepDoubt(entry)
@@ -434,6 +472,8 @@ export class Channel {
 
   #stepRead(read: Entry): void {
     const sender = this.#sender
+    // Renewing the marker is what makes WAIT cover this read.
+    if (!this.#parts.marker.isInUse && sender.isDurableRead(read.command)) sender.chain.ensureLinked()
     if (blocks(read.call) || this.#parts.recorder.loadsTooEarly(read.command)) {
       if (read === this.backlog.first) sender.sendPlain(read)
       return
@@ -443,9 +483,10 @@ export class Channel {
     const isAtRisk = hazard !== undefined && sender.isOpen(true)
     const batch = isAtRisk && this.#mayJoin(read) && this.#mayStore(read) ? this.#gather(read, 'script') : []
     if (batch.length === 0) {
+      if (specOf(read.call).name === 'randomkey') this.#lastDraw = read.sequence
       sender.sendPlain(read)
       // If a write that is queued already waited for the reply, each such pair would take a round trip of its own.
-      if (!isAtRisk || hazard === 'extended') this.hazards.expose(read)
+      if (!isAtRisk || hazard === 'extended' || isLarge(read)) this.hazards.expose(read)
     } else if (sender.hasRoomForBatch) this.#sendBatch(batch, 'script')
   }
 
@@ -480,7 +521,8 @@ export class Channel {
   }
 
   #isHeld(write: Entry): boolean {
-    return this.#phase !== 'finishing' && this.hazards.holds(write)
+    if (this.#phase === 'finishing') return false
+    return this.#lastDraw >= (this.backlog.first?.sequence ?? 1) || this.hazards.holds(write)
   }
 
   /** Lua makes a read slower, so only a fast one joins a batch merely to keep that together. */
@@ -590,15 +632,12 @@ export class Channel {
 
   // Time limits
 
-  /** Rejects a write that was issued while the client was behind, and whose turn has come too late. */
-  #rejectIfOverdue(entry: Entry): boolean {
+  /** Whether a write was issued while the client was behind, and its turn has come too late. */
+  #isOverdue(entry: Entry): boolean {
     const { obstacles, clock, doubtMs } = this.#parts
     const { behindSince } = obstacles
     if (behindSince === undefined || entry.since < behindSince || entry.earlier || !isWrite(entry)) return false
-    const now = clock.now()
-    const isOverdue = now - entry.since >= doubtMs
-    if (isOverdue) this.#rejectExpired(entry, fallenBehind(now - behindSince))
-    return isOverdue
+    return clock.now() - entry.since >= doubtMs
   }
 
   /** The time that counts toward an entry's limit. It runs only while something is known to be in the way. */

@@ -2,7 +2,7 @@ import { SwitchmasterError } from '../base/errors.js'
 import { blocks } from '../commands/blocking.js'
 import type { Keys } from '../commands/keys.js'
 import { hasValidKeys, isScriptQuery } from '../commands/scripts.js'
-import { type Call, specOf } from '../commands/spec.js'
+import { type Call, type Spec, specOf } from '../commands/spec.js'
 import { releaseValues, type Sendable } from '../ioredis/command.js'
 import type { Data } from '../ioredis/stage.js'
 import { sourceOf } from '../server/loaded-scripts.js'
@@ -57,11 +57,12 @@ export type Route = 'plain' | 'script' | 'multi' | 'alone'
  * What an attempt has shown about how a command has to be sent.
  *
  * - `no-script`: a script cannot run it.
+ * - `unshared`: it is a transaction that a script could not run together with others.
  * - `no-marker`: the server refuses the marker, or does not allow the command beside it.
  * - `marker-only`: the server has refused it outside a batch too.
  * - `must-block`: it is a pop that has found nothing to take.
  */
-export type Restriction = 'no-script' | 'no-marker' | 'marker-only' | 'must-block'
+export type Restriction = 'no-script' | 'unshared' | 'no-marker' | 'marker-only' | 'must-block'
 
 /** What is known of a command whose connection was lost before its reply was delivered. */
 export interface Doubt {
@@ -113,7 +114,7 @@ export class Entry {
   /** For how long obstacles have held it on earlier connections to the same master. */
   waitedBeforeMs = 0
   /** The name and the arguments that `data` encodes. Those of the command can change afterwards. */
-  call: Call
+  call: Call & { readonly spec?: Spec | undefined }
   data: Data
   kind: Kind
   /** Its place in the backlog, from 1. */
@@ -144,7 +145,7 @@ export class Entry {
 
   constructor(command: Sendable, data: Data, kind: Kind, since: number) {
     this.command = command
-    this.call = { name: command.name, args: command.args.slice() }
+    this.call = { name: command.name, args: command.args.slice(), spec: specOf(command) }
     this.data = data
     this.kind = kind
     this.since = since

@@ -25,6 +25,7 @@ import { Channel } from './channel.js'
 import { doubtOf, scriptLoadersOf } from './doubt.js'
 import { type Doubt, Entry, isExec, isPop, isUnansweredMessage, kindOf, sendsMessage, takenBy } from './entry.js'
 import { markerForbidden, undecidedInTime } from './errors.js'
+import { HiddenKeys } from './hidden-keys.js'
 import { Marker, obstacleOf } from './marker.js'
 import { patternFor } from './names.js'
 import { OldConnections } from './old-connections.js'
@@ -67,6 +68,7 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
   readonly resumesTransactions = true
   readonly isolatesSuspects = true
   readonly leaseLimit: RetryPolicy['leaseLimit']
+  readonly hiddenKeys: HiddenKeys
   onSample: MarkerEvidence['onSample']
   readonly #parts: ExactlyOnceParts
   readonly #marker: Marker
@@ -87,7 +89,8 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
   constructor(parts: ExactlyOnceParts) {
     const { redis, options, clock } = parts
     this.#parts = parts
-    this.#marker = new Marker(`${redis.options.keyPrefix ?? ''}${options.marker.prefix}`, options.marker.ttlMs)
+    this.#marker = new Marker(options.marker.prefix, String(redis.options.keyPrefix ?? ''), options.marker.ttlMs)
+    this.hiddenKeys = new HiddenKeys(this.#marker, options.marker.prefix)
     this.#replicas = new ReplicaCounter(parts.connector, clock)
     const { durable } = options
     this.#doubtMs = durable?.timeoutMs ?? DURABLE_TIMEOUT_MS
@@ -152,6 +155,10 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
     return this.#channel?.receive(reply) ?? false
   }
 
+  wantsText(): boolean {
+    return this.#channel?.wire.wantsText() === true
+  }
+
   /** A pipeline can have been sent in part, and ioredis would reject the rest. */
   readonly requeue: (item: Item) => Item = detach
 
@@ -172,9 +179,12 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
       ...this.#parts,
       marker: this.#marker,
       oldConnections: this.#oldConnections,
+      hiddenKeys: this.hiddenKeys,
       durable: durable && {
         timeoutMs: durable.timeoutMs,
         round: (ms, offset) => this.#replicas.round(durable.replicas, ms, offset, this.onSample),
+        look: (offset) => this.#replicas.look(durable.replicas, offset, this.onSample),
+        readsOffsets: () => this.#replicas.readsOffsets,
         poll: (offset) => this.#replicas.poll(durable.replicas, offset),
       },
       delivery: delivery(),
@@ -185,7 +195,7 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
       forbidden: this.#forbidden,
       onReset: (error) => this.#reset(error),
     })
-    if (!channel.isResetting) this.#firstReset.resolve()
+    if (!channel.isChecking) this.#firstReset.resolve()
     const { end } = socket
     socket.end = (...args: unknown[]) => {
       const endSocket = (): void => void Reflect.apply(end, socket, args)

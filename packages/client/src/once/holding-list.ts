@@ -21,12 +21,15 @@ export interface HoldingList {
 /** Redis has no blocking move from several lists, or from a sorted set. */
 export const popsOneList = (call: Call): boolean => /^b[lr]pop$/.test(specOf(call).name) && call.args.length === 2
 
-export const holdingListFor = (call: Call, marker: { readonly key: string; readonly ttlMs: number }): HoldingList => {
+export const holdingListFor = (
+  call: Call,
+  marker: { readonly longKey: string; readonly ttlMs: number },
+): HoldingList => {
   const [key, timeout] = call.args as [string | Buffer, unknown]
   const name = specOf(call).name.slice(1)
   const side = name === 'lpop' ? 'left' : 'right'
   // A lost connection can still wait for another key, whose elements must not get into the same list.
-  const list = `${marker.key}:${sha1(key)}`
+  const list = `${marker.longKey}:${sha1(key)}`
   return {
     move: { name: 'blmove', args: [key, list, side, side, timeout] },
     pop: { name, args: [list] },

@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto'
+import { DONE } from '../writes/marker-evidence.js'
 
 /** A script of this client, which is sent in full the first time and by its hash after that. */
 export interface Lua {
@@ -10,11 +11,11 @@ export const sha1 = (text: string | Buffer): string => createHash('sha1').update
 
 const luaOf = (source: string): Lua => ({ source, sha: sha1(source) })
 
-/** A record of replies has this score plus its last position, which keeps it apart from the marker's other members. */
-export const RECORDS: number = 1e15
+/** The marker's member whose score is the link. Its name is replicated with every batch. */
+export const LINK = 'l'
 
-/** The score of the record that ends at a position. Printing a number of that size would take several times as long. */
-export const scoreOf = (position: number): string => `1${`${position}`.padStart(15, '0')}`
+/** The score of the record that ends at a position. It is negative, unlike those of the marker's other members. */
+export const scoreOf = (position: number): string => `-${position}`
 
 /** A receipt's name begins with this, and no record does. */
 export const RECEIPT = 'ran:'
@@ -27,6 +28,12 @@ export const MAX_BATCH_REPLY_BYTES: number = 8 * 2 ** 20
 
 /** For each write, this many bytes of the replies that only show data are replicated. */
 export const ROOM_PER_WRITE = 512
+
+/** Lua takes several times as long as the server to return a collection, so a read of a larger key runs outside it. */
+export const MAX_READ_BYTES: number = 2 ** 18
+
+/** The same for a write that returns its key's value. That is too large to be stored anyway, whatever the key's overhead. */
+export const MAX_RETURNED_BYTES: number = 2 * MAX_REPLY_BYTES
 
 /** Lua cannot pass many more arguments to a function. */
 export const MAX_WORDS = 7000
@@ -44,11 +51,17 @@ export const MODES = {
   /** If a number in the reply is too large for Lua, the reply is the key's value after and before, in a nested list. */
   increment: 2,
   resp3: 3,
+  /** The reply OK becomes the number 1, which is quicker to store and to return. */
+  status: 4,
+  /** GET, before which the batch stops if the value is large. It is too common for a guard of its own. */
+  value: 5,
   /** A pop that tries each of its keys. */
-  perKey: 4,
-  perKeyResp3: 5,
+  perKey: 6,
+  perKeyResp3: 7,
   /** A blocking pop, which is not run. The user needs its permissions, because the next command stands in for it. */
-  checked: 6,
+  checked: 8,
+  /** A size, and the keys of the next command. The batch stops before that if they are larger. */
+  guard: 9,
 } as const
 
 /**
@@ -62,6 +75,9 @@ export const MODES = {
 export const STORAGE = { replicated: 0, ifSmall: 1, nowhere: 2 } as const
 
 export type Storage = keyof typeof STORAGE
+
+/** This is added to the storage of a run that begins a further transaction, before which the batch may stop. */
+export const NEXT_TRANSACTION = 4
 
 /** Redis 6.2 can be set to replicate a script's source, which rules out INFO and `set_repl()` in it. */
 const REPLICATE_EFFECTS = "if rawget(redis, 'replicate_commands') then redis.replicate_commands() end"
@@ -83,8 +99,8 @@ export const MARKER_ARGS = 6
 const CHECK = `
 local key, link, nextLink, done, score, options = unpack(ARGV, #ARGV - ${MARKER_ARGS - 1})
 local found
-if options:find('probe', 1, true) then found = redis.pcall('zadd', key, 'xx', 'incr', '0', 'link')
-else found = redis.pcall('zscore', key, 'link') end
+if options:find('probe', 1, true) then found = redis.pcall('zadd', key, 'xx', 'incr', '0', '${LINK}')
+else found = redis.pcall('zscore', key, '${LINK}') end
 if found ~= link and found ~= nextLink then return type(found) == 'table' and found end`
 
 const VARIABLES = `
@@ -124,16 +140,18 @@ const STORE = `
  * before `total` commands keeps the link, so that the batches behind it do not run.
  */
 const MARK = `
-if #replies < total then nextLink, done, score = link, done - total + #replies, score - total + #replies end
-local record = cmsgpack.pack(score, #replies, stored, unchanged)
-local added = redis.pcall('zadd', key, 'gt', nextLink, 'link', done, 'done', score, record)
+if #replies < total then nextLink, done, score = link, done - total + #replies, score + total - #replies end
+local last = -score
+local isWhole = stored[#replies] ~= nil and not unchanged
+local record = isWhole and cmsgpack.pack(last, stored) or cmsgpack.pack(last, stored, #replies, unchanged)
+local added = redis.pcall('zadd', key, 'gt', nextLink, '${LINK}', done, '${DONE}', score, record)
 if added == 3 then redis.pcall('pexpire', key, '${FLUSHED_TTL_MS}') end
-local drop = options:match('drop=(%d+)')
-if drop then redis.pcall('zremrangebyscore', key, '${RECORDS}', drop) end
+local drop = options:match('drop=(%S+)')
+if drop then redis.pcall('zremrangebyscore', key, drop, '-1') end
 if type(added) == 'table' then bytes = added elseif unchanged then bytes = -bytes end
 if masterOnly and type(added) == 'number' then
   pcall(redis.set_repl, redis.REPL_NONE)
-  redis.pcall('zadd', key, score, cmsgpack.pack(score, #replies, masterOnly))
+  redis.pcall('zadd', key, score, cmsgpack.pack(last, masterOnly, #replies))
 end
 replies[#replies + 1] = bytes
 return replies`
@@ -153,7 +171,7 @@ if options:find('acl', 1, true) then
     at = at + 1
     for _ = 1, plan[step + 2] do
       if not redis.acl_check_cmd(name, unpack(words, at + 1, at + size)) then
-        call('zadd', key, 'xx', '-1', 'link')
+        call('zadd', key, 'xx', '0', '${LINK}')
         return 0
       end
       at = at + size
@@ -161,15 +179,24 @@ if options:find('acl', 1, true) then
   end
   if options:find('only', 1, true) then return {0} end
 end
-local at, i, total, sorted = 1, 0, 0, nil
+local at, i, total = 1, 0, 0
 for step = 1, #plan, 4 do
   local name, mode, size, times, storage = words[at + 1], unpack(plan, step, step + 3)
+  if storage >= ${NEXT_TRANSACTION} then storage, isFull = storage - ${NEXT_TRANSACTION}, isFull or bytes > ${MAX_REPLY_BYTES} end
   local isResp3 = mode == ${MODES.resp3} or mode == ${MODES.perKeyResp3}
   at = at + 1
   if isResp3 then redis.setresp(3) end
-  if mode == ${MODES.checked} then at, times = at + size, 0 end
+  if mode == ${MODES.guard} then
+    local left = tonumber(name)
+    for word = at + 1, isFull and 0 or at + size do
+      left = left - (tonumber(call('memory', 'usage', words[word])) or 0)
+      if left < 0 then isFull = true break end
+    end
+  end
+  if mode >= ${MODES.checked} then at, times = at + size, 0 end
   total = total + times
   for _ = 1, isFull and 0 or times do
+    if mode == ${MODES.value} and (tonumber(call('memory', 'usage', words[at + 1])) or 0) > ${MAX_REPLY_BYTES} then isFull = true break end
     local reply
     local before = mode == ${MODES.increment} and call('get', words[at + 1])
     if mode < ${MODES.perKey} then reply = call(name, unpack(words, at + 1, at + size)) else
@@ -182,8 +209,11 @@ for step = 1, #plan, 4 do
       end
     end
     local kind = type(reply)
+    if mode == ${MODES.status} and kind == 'table' and reply.ok == 'OK' then reply, kind = 1, 'number' end
     i = i + 1
-    if storage ~= ${STORAGE.replicated} or not (kind == 'number' and reply < 2^53 and reply > -2^53 or kind == 'table' and reply.ok) then
+    if storage == ${STORAGE.replicated} and kind == 'number' and reply < 2^53 and reply > -2^53 then stored[i] = reply
+    elseif storage == ${STORAGE.nowhere} and kind == 'string' and #reply < ${ROOM_PER_WRITE} then
+    else
       if (not reply or kind == 'table' and reply.err) and options:find('pop', 1, true) then return {0} end
       if not reply then reply = false
       elseif mode == ${MODES.increment} and type(reply[1]) == 'number' and math.max(math.abs(reply[1]), math.abs(reply[2])) >= 2^53 then
@@ -194,8 +224,6 @@ for step = 1, #plan, 4 do
         if type(exact) == 'string' then reply = exact end
       elseif kind == 'number' and math.abs(reply) >= 2^63 then reply = string.format('%.0f', reply)
       end
-      sorted = sorted or {}
-      sorted[i] = true
       local value = reply${STORE}
       if isFull then replies[i] = reply break end
     end
@@ -203,9 +231,7 @@ for step = 1, #plan, 4 do
   end
   if isResp3 then redis.setresp(2) end
 end
-if not sorted then stored = replies else
-  for index = 1, i do if not sorted[index] then stored[index] = replies[index] end end
-end${MARK}`)
+if isFull and i == 0 then return {0} end${MARK}`)
 
 /** Frees the copies that Lua has made of large replies. They are not counted in `maxmemory`, and would stay for long. */
 export const COLLECT_GARBAGE = 'collectgarbage()'
@@ -216,12 +242,13 @@ export const COLLECT_GARBAGE = 'collectgarbage()'
  */
 export const RECALL: Lua = luaOf(`
 local key, drop = ARGV[1], ARGV[2]
-if drop then return redis.call('zremrangebyscore', key, '${RECORDS}', drop) end
+if drop then return redis.call('zremrangebyscore', key, drop, '-1') end
 local found = {}
-for _, record in ipairs(redis.call('zrangebyscore', key, '${RECORDS}', '+inf')) do
+for _, record in ipairs(redis.call('zrangebyscore', key, '-inf', '-1')) do
   if record:sub(1, ${RECEIPT.length}) ~= '${RECEIPT}' then
-    local score, count, replies, unchanged = cmsgpack.unpack(record)
-    local before = score - ${RECORDS} - count
+    local last, replies, count, unchanged = cmsgpack.unpack(record)
+    count = count or table.maxn(replies)
+    local before = last - count
     found[#found + 1] = {before + 1, before + count, 'ran'}
     for i, reply in pairs(replies) do found[#found + 1] = {before + i, reply} end
     for _, i in ipairs(unchanged or {}) do found[#found + 1] = {before + i} end
@@ -232,10 +259,10 @@ if empty then found[#found + 1] = {tonumber(empty), false} end
 return found`)
 
 /** Gives `reply`, which is what a script has thrown, the text that Redis 6.2, Valkey 9.1 or another server would give it. */
-const failure = (sha: string): string => `
-    if type(reply) ~= 'table' then reply = 'ERR Error running script (call to f_${sha}): ' .. tostring(reply)
+const FAILURE = `
+    if type(reply) ~= 'table' then reply = 'ERR Error running script (call to f_' .. sha() .. '): ' .. tostring(reply)
     elseif reply.line then
-      local name = (rawget(redis, 'VALKEY_VERSION_NUM') or 0) >= 0x090100 and '' or '${sha}, '
+      local name = (rawget(redis, 'VALKEY_VERSION_NUM') or 0) >= 0x090100 and '' or sha() .. ', '
       reply = tostring(reply.err) .. ' script: ' .. name .. 'on ' .. reply.source .. ':' .. reply.line .. '.'
     else reply = tostring(reply.err) end
     reply = {err = reply}`
@@ -261,33 +288,35 @@ const COUNT_CHANGES = `
   local info = redis.pcall('info', 'persistence')
   changes = type(info) == 'string' and info:match('changes_since_last_save:(%d+)')`
 
-/** Defines `run()` from a source that may not compile. Redis 6.2 compiles a source as the body of a function. */
-const compiling = (body: string): string => {
-  let level = '='
-  while (body.includes(`]${level}`)) level += '='
-  return `local source = [${level}[\n${body}]${level}]
-local run, problem = loadstring(source, '@user_script')
+/**
+ * Defines `run()` from the argument before the marker's, which may not compile. Redis 6.2 compiles a source as the body of a
+ * function, and keeps only a function from creating globals.
+ */
+const COMPILE = `local source = table.remove(ARGV, #ARGV - ${MARKER_ARGS})
+local function sha() return redis.sha1hex(source) end
+local body = source:gsub('^#![^\\n]*', '', 1)
+local isOld = not rawget(redis, 'REDIS_VERSION')
+local run, problem = loadstring(isOld and 'return function() ' .. body .. '\\nend' or body, '@user_script')
+if run and isOld then run = run() end
 if not run then
-  if not rawget(redis, 'REDIS_VERSION') then problem = select(2, loadstring('function f() ' .. source .. '\\nend', '@user_script')) end
   run = function() return {err = 'ERR Error compiling script (new function): ' .. tostring(problem)} end
 end`
-}
 
 /**
  * Wraps a script of the application, so that it stores its reply. The source keeps its line numbers. With the option `calls`,
- * the keys and the arguments are those of several calls. With `isCompiledLate`, each call compiles the source, which is slow
- * but reports a syntax error as the server would.
+ * the keys and the arguments are those of several calls. Without `sha`, the wrapper takes the source as an argument, so that
+ * many scripts can share it. Each call then compiles the source, which is slow but reports a syntax error as the server would.
  *
  * With the option `count`, a call that writes nothing and returns more than a number is listed as `unchanged`, and its reply is
  * stored only with the option `keep`. With `once`, the call must not run again, so it is not listed. The option `small` says
  * that the script removes no data.
  */
-export const wrap = (source: string, sha: string, isCompiledLate: boolean): Lua => {
+export const wrap = (source: string, sha?: string): Lua => {
   const line = /^#![^\n]*\n/.exec(source)?.[0] ?? ''
   const [shebang, body] = [line.replace(/\bno-writes,|,no-writes\b|\bno-writes\b/, ''), source.slice(line.length)]
-  const run = isCompiledLate
-    ? compiling(shebang ? `\n${body}` : body)
-    : `local KEYS, ARGV = KEYS, ARGV local run = function(...) ${body}\nend`
+  const run = sha
+    ? `local KEYS, ARGV = KEYS, ARGV local run = function(...) ${body}\nend local function sha() return '${sha}' end`
+    : COMPILE
   return luaOf(`${shebang}${run}${CHECK}${VARIABLES}
 for i = #ARGV, #ARGV - ${MARKER_ARGS - 1}, -1 do ARGV[i] = nil end
 local total, keys, args = tonumber(options:match('calls=(%d+)') or 1), KEYS, ARGV
@@ -300,7 +329,7 @@ for i = 1, total do
     ARGV = {unpack(args, (i - 1) * #args / total + 1, i * #args / total)}
   end
   local hasRun, reply = xpcall(run, __redis__err__handler)
-  if not hasRun then${failure(sha)}
+  if not hasRun then${FAILURE}
   end
   local before, kind = changes, type(reply)
   if changes then${COUNT_CHANGES}

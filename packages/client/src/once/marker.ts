@@ -1,9 +1,11 @@
 import { randomUUID } from 'node:crypto'
 import { causeOf, refusalOf } from '../delivery/retry/refusal.js'
 import { encodeCommand, encodeWord } from '../server/exchange.js'
+import { type HistoryPoint, isSuccessor, type ReplicationInfo } from '../server/replication.js'
+import { DONE, missingAfter, progressOf } from '../writes/marker-evidence.js'
 import type { HoldingList } from './holding-list.js'
-import { scoreOf } from './lua.js'
-import { prefixOfUser } from './names.js'
+import { LINK, scoreOf } from './lua.js'
+import { markerId, prefixOfUser } from './names.js'
 import { type Receipt, Receipts } from './receipts.js'
 
 export const encode = (...words: ReadonlyArray<string | number>): string => encodeCommand(words.map(String))
@@ -13,8 +15,7 @@ export const encodeAscii = (text: string): string => `$${text.length}\r\n${text}
 
 export const encodeNumber = (value: number): string => encodeAscii(`${value}`)
 
-const LINK = encodeWord('link')
-const DONE = encodeWord('done')
+const [LINK_WORD, DONE_WORD] = [LINK, DONE].map(encodeWord)
 export const MULTI: string = encode('multi')
 export const EXEC: string = encode('exec')
 export const OK: Buffer = Buffer.from('OK')
@@ -23,11 +24,20 @@ export const QUEUED: Buffer = Buffer.from('QUEUED')
 /** The replies to {@link Marker.opening}: WATCH, the check of the link, MULTI, and the marker's update. */
 export const OPENING_REPLIES = 4
 
+/** Delivered records are dropped once they cover this many positions, because dropping is replicated too. */
+const DROP_POSITIONS = 32
+
+/** A point in a master's history directly behind a reset that has created the marker. */
+export interface Creation extends HistoryPoint {
+  /** The last position at that time. */
+  readonly position: number
+}
+
 /**
  * The key in which a server records how far one client's writes have come. It is a sorted set with these members:
  *
- * - `done`: the position of the last write. A negative score means that the key was missing after that position.
- * - `link`: a number that no other batch has had. A batch runs only if it finds the link of the batch before it.
+ * - {@link DONE}: the position of the last write, or a fraction if the key was missing.
+ * - {@link LINK}: a number that no other batch has had. A batch runs only if it finds the link of the batch before it.
  * - `empty`: the position of the last blocking pop that is known to have taken nothing.
  * - a record of replies for each batch that a script has run, until the client has delivered them. A second record with the
  *   same score has the replies that are not replicated.
@@ -39,6 +49,14 @@ export const OPENING_REPLIES = 4
 export class Marker {
   key = ''
   encodedKey = ''
+  /** The same with a whole UUID, with which the names of its holding lists begin. */
+  longKey = ''
+  /** Whether a connection has tried to create it. A client that only reads has no marker. */
+  isInUse = false
+  /** Whether a server has accepted its present name. */
+  isAccepted = false
+  /** Where the marker was last created, in whichever database, unless the client has written to another master since. */
+  creation: Creation | undefined
   /** The ACL user of the current connection. */
   user = 'default'
   readonly ttlMs: number
@@ -56,6 +74,8 @@ export class Marker {
   /** That of the last pop that has waited. It outlasts the pop, because the next master can have an earlier state. */
   holdingList: HoldingList | undefined
   readonly #prefix: string
+  readonly #keyPrefix: string
+  #hasKeyPrefix = false
   /** The user in the key's name. */
   #owner: string | undefined
   #watch = ''
@@ -66,14 +86,28 @@ export class Marker {
   #highestLink = 0
   #dropped = 0
 
-  constructor(prefix: string, ttlMs: number) {
+  constructor(prefix: string, keyPrefix: string, ttlMs: number) {
+    this.#keyPrefix = keyPrefix
     this.#prefix = prefix
     this.ttlMs = ttlMs
   }
 
   /** What the names of the current user's markers begin with. */
   get prefix(): string {
-    return prefixOfUser(this.#prefix, this.user)
+    return prefixOfUser(`${this.#hasKeyPrefix ? this.#keyPrefix : ''}${this.#prefix}`, this.user)
+  }
+
+  /** Whether it has not been tried among the application's keys, which may be the only ones that the user has. */
+  get mayTakeKeyPrefix(): boolean {
+    return this.#keyPrefix !== '' && !this.#hasKeyPrefix && !this.isAccepted
+  }
+
+  get hasKeyPrefix(): boolean {
+    return this.#hasKeyPrefix
+  }
+
+  get position(): number {
+    return this.#position
   }
 
   get isOwn(): boolean {
@@ -81,10 +115,14 @@ export class Marker {
   }
 
   /** Takes a new key among those of the current user. The previous key is left to expire. */
-  rename(): void {
+  rename(hasKeyPrefix = false): void {
+    const uuid = randomUUID()
+    this.#hasKeyPrefix = hasKeyPrefix
+    this.isAccepted = false
     this.#owner = this.user
     this.renamedAt = this.#position
-    this.key = `${this.prefix}${randomUUID()}`
+    this.key = `${this.prefix}${markerId(uuid)}`
+    this.longKey = `${this.prefix}${uuid}`
     this.encodedKey = encodeWord(this.key)
     this.#watch = encode('watch', this.key)
     this.#setOne = `*4\r\n${encodeWord('zadd')}${this.encodedKey}`
@@ -110,9 +148,9 @@ export class Marker {
     return true
   }
 
-  /** The score up to which records can be dropped, unless the server has been told that already. */
-  takeDroppable(): string | undefined {
-    if (this.#dropped === this.delivered) return undefined
+  /** The score up to which records can be dropped, if there are enough of them, or any and that `isUrgent`. */
+  takeDroppable(isUrgent: boolean): string | undefined {
+    if (this.delivered - this.#dropped < (isUrgent ? 1 : DROP_POSITIONS)) return undefined
     this.#dropped = this.delivered
     return scoreOf(this.delivered)
   }
@@ -126,16 +164,28 @@ export class Marker {
     return [this.#watch, MULTI, EXEC, ...(isDurable ? [encode('wait', 0, 1)] : [])]
   }
 
+  /**
+   * The last position that a server without the marker may have run. If it was promoted before the marker's creation, it has
+   * none of the later ones.
+   */
+  lastUncertain(server: ReplicationInfo | undefined): number {
+    const { creation } = this
+    const isOlder =
+      creation && server && isSuccessor(server, creation.history) && server.formerEnd - 1 <= creation.offset
+    return isOlder ? creation.position : this.#position
+  }
+
   /** The commands that start a new chain of batches. The second replies 1 if the key was missing, and the last reads the progress. */
-  reset(): readonly string[] {
+  reset(lastUncertain: number): readonly string[] {
+    this.isInUse = true
     const { key } = this
     this.#link = Math.max(this.#link, this.#highestLink) + 1
     return [
       // A reset that an old connection delivers late must not break the new chain.
-      encode('zadd', key, 'gt', this.#link, 'link'),
-      encode('zadd', key, 'nx', -this.#position, 'done'),
+      encode('zadd', key, 'gt', this.#link, LINK),
+      encode('zadd', key, 'nx', missingAfter(lastUncertain), DONE),
       this.renewal(),
-      encode('zscore', key, 'done'),
+      encode('zscore', key, DONE),
     ]
   }
 
@@ -148,8 +198,8 @@ export class Marker {
     const { member } = this.receipts.issue(first, last, this.delivered)
     const receipt = encodeAscii(scoreOf(last)) + encodeAscii(member)
     const link = this.nextLink()
-    const check = `${this.#watch}${this.#setOne}${encodeNumber(link)}${LINK}`
-    return `${check}${MULTI}${this.#setThree}${receipt}${encodeNumber(link + 1)}${LINK}${encodeNumber(last)}${DONE}`
+    const check = `${this.#watch}${this.#setOne}${encodeNumber(link)}${LINK_WORD}`
+    return `${check}${MULTI}${this.#setThree}${receipt}${encodeNumber(link + 1)}${LINK_WORD}${encodeNumber(last)}${DONE_WORD}`
   }
 
   /**
@@ -157,7 +207,7 @@ export class Marker {
    * never lower the position, and they give an expiry to a key that they may have created.
    */
   trailer(position: number): string {
-    return encode('zadd', this.key, 'gt', position, 'done') + this.renewal()
+    return encode('zadd', this.key, 'gt', position, DONE) + this.renewal()
   }
 
   /** A write that even a full master accepts, unless it refuses all writes. */
@@ -172,7 +222,7 @@ export class Marker {
 
   /** A write without an effect, which a server refuses whenever it would refuse an update. */
   probe(): string {
-    return encode('zadd', this.key, 'xx', 'incr', 0, 'link')
+    return encode('zadd', this.key, 'xx', 'incr', 0, LINK)
   }
 
   /** The commands that delete the key everywhere. They can leave the connection in another database. */
@@ -198,8 +248,8 @@ export type Progress =
 /** `stored` is the reply of the script that recalls the stored replies, and `receipts` are those that the marker has. */
 export const readProgress = (score: unknown, stored?: unknown, receipts: readonly Receipt[] = []): Progress => {
   // The key can be deleted between the commands of a reset.
-  const done = score === null ? Number.NEGATIVE_INFINITY : Number(String(score))
-  if (done < 0) return { type: 'missing', upTo: -done }
+  const { done, wasMissing } = progressOf(score, 0) ?? { done: Number.POSITIVE_INFINITY, wasMissing: true }
+  if (wasMissing) return { type: 'missing', upTo: done }
   const [replies, unchanged, proven] = [new Map<number, unknown>(), new Set<number>(), new Set<number>()]
   const prove = (first: number, last: number): void => {
     for (let position = first; position <= last; position++) proven.add(position)

@@ -13,7 +13,17 @@ export const prefixOfUser = (prefix: string, user = 'default'): string =>
 export const patternFor = (prefix: string): string =>
   `${prefix.replace(/[*?[\]\\]/g, '\\$&').replace(/[ \t-\r]/g, '?')}*`
 
-/** The glob pattern for the name of any holding list, which ends in the marker's UUID and a SHA-1. */
+/** The end of a marker's name. It is replicated with every batch, so it has only 60 of a UUID's random bits. */
+export const markerId = (uuid: string): string => {
+  const random = Buffer.from(uuid.slice(0, 8) + uuid.slice(-12), 'hex')
+  return `~${random.toString('base64url').slice(0, 10)}`
+}
+
+/** Matches the names of the markers and holding lists of any user, with or without a `keyPrefix`. */
+export const markerNames = (prefix: string): RegExp =>
+  new RegExp(`${RegExp.escape(prefix)}[\\w.@%-]+/(?:~[\\w-]{10}|[0-9a-f-]{36}:[0-9a-f]{40})$`)
+
+/** The glob pattern for the name of any holding list, which ends in a UUID and a SHA-1. */
 export const HOLDING_LIST_PATTERN: string = `*-????-????-????-????????????:${'?'.repeat(40)}`
 
 /** The user that a successful command has authenticated as, if it is AUTH or HELLO with AUTH. */

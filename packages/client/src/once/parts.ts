@@ -3,6 +3,7 @@ import type { Delivery } from '../delivery/delivery.js'
 import type { Session } from '../session/session.js'
 import type { Backlog } from './backlog.js'
 import type { Hazards } from './hazards.js'
+import type { HiddenKeys } from './hidden-keys.js'
 import type { Obstacles } from './obstacles.js'
 import type { OldConnections } from './old-connections.js'
 import type { Recorder, RecorderParts } from './recorder.js'
@@ -15,6 +16,7 @@ export interface ClientParts extends RecorderParts {
   readonly delivery: Delivery
   readonly clock: Clock
   readonly oldConnections: OldConnections
+  readonly hiddenKeys: HiddenKeys
   /** `undefined` without the option `durable`. */
   readonly durable: Durability | undefined
   /** The limit for a write that may have been executed, and for every write of a durable client. */

@@ -4,6 +4,7 @@ import { type Call, specOf } from '../commands/spec.js'
 import type { Sendable } from '../ioredis/command.js'
 import { helloField, type ServerDescription } from '../server/description.js'
 import type { OptionalCommand, UserPermissions } from '../server/permissions.js'
+import { DONE } from '../writes/marker-evidence.js'
 import { unblocking } from './end-wait.js'
 import { encode, isError, isTemporary, type Marker } from './marker.js'
 import type { Wire } from './wire.js'
@@ -133,7 +134,7 @@ export class PopEvidence {
       this.isUnserved ||= isGone && wasWaiting
     })
     // The pop may have timed out on a connection that the server still has.
-    wire.request(encode('zscore', marker.key, 'done'), 1, ([done]) => {
+    wire.request(encode('zscore', marker.key, DONE), 1, ([done]) => {
       hasEnded = Number(String(done)) >= this.#position
     })
     this.#read(wire, (replies) => {

@@ -1,4 +1,4 @@
-import { RECEIPT, RECORDS } from './lua.js'
+import { RECEIPT } from './lua.js'
 
 /** A member of the marker that shows that one transaction has run. It has the score of a record, and is dropped like one. */
 export interface Receipt {
@@ -9,7 +9,7 @@ export interface Receipt {
 }
 
 /** A member can still have the score of the earlier transaction that used its name. */
-export const isStoredAs = ({ last }: Receipt, score: unknown): boolean => Number(String(score)) === RECORDS + last
+export const isStoredAs = ({ last }: Receipt, score: unknown): boolean => Number(String(score)) === -last
 
 /** Names the receipts of one marker. Names are reused, because a user without scripts may be unable to remove members. */
 export class Receipts {

@@ -1,14 +1,14 @@
-import { blocks, hasInvalidTimeout, withoutBlocking } from '../commands/blocking.js'
+import { blocks, hasInvalidTimeout } from '../commands/blocking.js'
 import { isIdempotent } from '../commands/idempotent.js'
+import { mayReturnMuch } from '../commands/reply-size.js'
 import { hasValidKeys, isNoScript, isScriptQuery } from '../commands/scripts.js'
-import { type Call, specOf } from '../commands/spec.js'
+import { specOf } from '../commands/spec.js'
 import type { TopologyConnector } from '../connection/connector.js'
 import { causeOf, refusalOf } from '../delivery/retry/refusal.js'
 import type { Adapter } from '../ioredis/adapter.js'
 import type { Sendable } from '../ioredis/command.js'
 import { definedScriptOf } from '../ioredis/scripts.js'
-import type { Data } from '../ioredis/stage.js'
-import { abilitiesOf, serverOf } from '../server/description.js'
+import { type Abilities, abilitiesOf, serverOf } from '../server/description.js'
 import { encodeWord } from '../server/exchange.js'
 import { isEval, loadsScript, sourceLoadedBy, sourceOf } from '../server/loaded-scripts.js'
 import type { UserPermissions } from '../server/permissions.js'
@@ -16,10 +16,9 @@ import { databaseOf } from '../session/session.js'
 import { membershipOf } from '../session/transactions.js'
 import type { MasterFacts } from '../topology/master-facts.js'
 import type { Backlog } from './backlog.js'
-import { joinHalves, withHalves } from './bitfield.js'
+import { isSameCall, MAX_COMMANDS } from './batching.js'
 import { alwaysSucceeds, asksScriptCache } from './doubt.js'
 import type { Entry } from './entry.js'
-import { popsOneList } from './holding-list.js'
 import {
   BATCH,
   COLLECT_GARBAGE,
@@ -28,11 +27,8 @@ import {
   MAX_REPLY_BYTES,
   MAX_TRANSACTION_WORDS,
   MAX_WORDS,
-  MODES,
   RECALL,
-  RECORDS,
   ROOM_PER_WRITE,
-  STORAGE,
   scoreOf,
 } from './lua.js'
 import {
@@ -46,7 +42,20 @@ import {
   MULTI,
   type Outcome,
 } from './marker.js'
-import { type AppScript, CHECKED_CALLS, callsOnlyReads, MAX_SCRIPTS, publishes, scriptOf, selects } from './scripts.js'
+import { addRuns, afterScript, formOf, runsOf, wordsIn } from './plan.js'
+import { acceptsText, ScriptReplies } from './script-replies.js'
+import {
+  type AppScript,
+  CHECKED_CALLS,
+  callsOnlyReads,
+  FREQUENT_USES,
+  hasOwnWrapper,
+  MAX_SCRIPTS,
+  publishes,
+  scriptOf,
+  selects,
+} from './scripts.js'
+import { SizeGuards } from './size-guards.js'
 import type { Wire } from './wire.js'
 
 export interface RecorderParts {
@@ -63,17 +72,11 @@ interface Part {
   readonly script: AppScript | undefined
   /** Whether it is a command of a transaction that is sent as it is. */
   readonly isAside?: boolean
+  /** Whether the script runs in its own wrapper. */
+  readonly isOwn?: boolean
 }
 
-/** Consecutive commands of a batch that differ only in the values of their arguments. */
-interface Run {
-  readonly form: Call
-  readonly mode: number
-  readonly storage: Entry['storage']
-  readonly calls: Array<Entry | Call>
-}
-
-/** The commands of a batch, or those between MULTI and EXEC. They have the positions up to `position`. */
+/** The commands of a batch, or those between MULTI and EXEC of one or more transactions. They have the positions up to `position`. */
 export interface Recording {
   readonly entries: readonly Entry[]
   readonly position: number
@@ -88,9 +91,15 @@ export interface Recording {
 const MAX_COMMAND_BYTES = 4 * 2 ** 20
 const MAX_TRANSACTION_BYTES = 16 * 2 ** 20
 
+/** A record of this size is dropped as soon as its replies have been delivered. */
+const LARGE_RECORD_BYTES = 1024
+
+/** SCRIPT LOAD exempts a script from eviction, so a server that evicts is given only this many that were used just once. */
+const MAX_PINNED_ONCE = 16
+
 const DIGIT_0 = '0'.charCodeAt(0)
 
-const [EVAL, EVALSHA, NO_KEYS] = ['eval', 'evalsha', '0'].map(encodeWord) as [string, string, string]
+const [EVAL, EVALSHA] = ['eval', 'evalsha'].map(encodeWord) as [string, string]
 
 /** A script has failed while it was running, and not before that. */
 const RUNTIME_ERROR = / script: .*on @|^ERR Error running script/
@@ -99,24 +108,12 @@ const RUNTIME_ERROR = / script: .*on @|^ERR Error running script/
 const MALFORMED = /^(?:ERR|@user_script: ?\d+:) (?:Wrong number of args|Unknown (?:Redis )?command called)/
 const DENIED = /^(?:ERR|@user_script: ?\d+:) (?:ACL failure|The user executing)/
 
+const isCompileError = (reply: unknown): boolean => isError(reply) && reply.message.startsWith('ERR Error compiling')
+
 export const isMalformedInScript = (reply: unknown): boolean => isError(reply) && MALFORMED.test(reply.message)
 
 export const isNotRunByScript = (reply: unknown): boolean =>
   isMalformedInScript(reply) || (isError(reply) && DENIED.test(reply.message))
-
-/** Inside a script, SORT puts the members of a set in order although BY says not to. With STORE it always does. */
-const mayBeUnsorted = ({ args }: Call): boolean => {
-  const words = args.slice(1).map((arg) => String(arg).toLowerCase())
-  return !words.includes('store') && words.some((word, at) => words[at - 1] === 'by' && !word.includes('*'))
-}
-
-/** The command that a script runs in place of this one; `undefined` if there is none. */
-const formOf = (command: Call): (Call & { readonly isPerKey?: boolean }) | undefined => {
-  const { name, mayBlock } = specOf(command)
-  if (mayBlock && blocks(command)) return withoutBlocking(command)
-  if (name.startsWith('bitfield')) return withHalves(command)
-  return name.startsWith('sort') && mayBeUnsorted(command) ? undefined : command
-}
 
 /** The bytes of replies with the storage `ifSmall` that one batch may replicate. */
 const roomFor = (entries: readonly Entry[]): number => {
@@ -124,37 +121,28 @@ const roomFor = (entries: readonly Entry[]): number => {
   return ROOM_PER_WRITE * Math.max(1, writes.length)
 }
 
-/** How deep the doubles are in the reply to a `decimal` command. */
-const depthOf = (name: string): number => (name === 'zmscore' ? 1 : name === 'geopos' ? 2 : 3)
-
 /** Whether the bytes of an entry have as many words as its call. A subclass of ioredis' `Command` can encode anything. */
 const encodesItsCall = ({ call, data }: Entry): boolean => {
-  const codeAt = (index: number): number => (typeof data === 'string' ? data.charCodeAt(index) : (data[index] ?? 0))
   let words = 0
-  for (let index = 1; codeAt(index) >= DIGIT_0; index++) words = words * 10 + codeAt(index) - DIGIT_0
-  return words === call.args.length + 1
+  for (let index = 1; ; index++) {
+    const code = typeof data === 'string' ? data.charCodeAt(index) : (data[index] ?? 0)
+    if (!(code >= DIGIT_0)) return words === call.args.length + 1
+    words = words * 10 + code - DIGIT_0
+  }
 }
-
-/** The encoded arguments of a command, without `skipped`, which is the encoded first one. */
-const argumentsOf = ({ call: { name, args }, data }: Entry, skipped = ''): Data => {
-  const start = `*${args.length + 1}\r\n$${name.length}\r\n`.length + name.length + 2
-  return typeof data === 'string'
-    ? data.slice(start + skipped.length)
-    : data.subarray(start + Buffer.byteLength(skipped))
-}
-
-/** The encoded arguments of EVAL or EVALSHA from the number of keys on. */
-const afterScript = (entry: Entry): Data => argumentsOf(entry, encodeWord(String(entry.call.args[0])))
 
 /**
- * Sends the writes of one connection through scripts that store their replies in the marker, and turns what those scripts
- * return into the replies that the server would have sent.
+ * Sends the writes of one connection through scripts that store their replies in the marker, and reads what has
+ * become of each batch.
  */
 export class Recorder {
   /** Whether the user may run the scripts. Each reset of the marker finds that out. */
   isEnabled = true
   /** Whether scripts can stand in for transactions and blocking pops, which takes a way to check the user's permissions. */
   mayStandIn: boolean
+  readonly replies: ScriptReplies
+  readonly guards: SizeGuards = new SizeGuards()
+  readonly abilities: Abilities
   readonly #redis: Adapter
   readonly #facts: MasterFacts
   readonly #marker: Marker
@@ -172,6 +160,9 @@ export class Recorder {
   /** A user without scripts need not have the permission to drop receipts. */
   #mayDrop = true
   #pinned = 0
+  #hasLargeRecord = false
+  /** The scripts whose own wrappers this connection has asked the server to compile. */
+  readonly #tried = new WeakSet<AppScript>()
   /** The sequence number of the last command whose reply depends on the server's script cache. */
   #lastByHash = 0
 
@@ -179,10 +170,12 @@ export class Recorder {
     const server = serverOf(redis.socket)
     const abilities = server?.abilities ?? abilitiesOf(undefined)
     this.#redis = redis
+    this.replies = new ScriptReplies(redis)
     this.#facts = connector.watch.facts
     this.#backlog = backlog
     this.#marker = marker
     this.#wire = wire
+    this.abilities = abilities
     this.#isStrict = abilities.hasStrictScripts
     this.#mayRunReads = !hasCache || abilities.tracksReadsOfScripts
     this.#mayCountChanges = server?.replication !== undefined
@@ -198,6 +191,7 @@ export class Recorder {
         const rules = String(Object.values(user ?? {}))
         this.mayStandIn = ['allcommands', 'allkeys', 'allchannels'].every((all) => rules.includes(all))
       })
+    this.guards.checkPermission(this.#wire, permissions, key)
     const calls = encode('eval', RECALL.source, 0, key, scoreOf(delivered)) + encode('evalsha', RECALL.sha, 0, key)
     this.#wire.request(calls, 2, (replies) => {
       const error = replies.find(isError)
@@ -209,9 +203,9 @@ export class Recorder {
 
   /** Drops the records and receipts whose commands have been delivered since the last batch. */
   drop(): void {
-    const score = this.#marker.takeDroppable()
+    const score = this.#marker.takeDroppable(true)
     if (!score || !(this.isEnabled || this.#mayDrop)) return
-    this.#wire.request(encode('zremrangebyscore', this.#marker.key, RECORDS, score), 1, ([reply]) => {
+    this.#wire.request(encode('zremrangebyscore', this.#marker.key, score, -1), 1, ([reply]) => {
       this.#mayDrop = !isError(reply) || isTemporary(reply)
     })
   }
@@ -249,7 +243,8 @@ export class Recorder {
   /** Whether sending this command loads its script, even if its batch fails. */
   #wouldLoad(command: Sendable): boolean {
     const script = isEval(command) && this.isEnabled && this.#pinned < MAX_SCRIPTS ? this.scriptOf(command) : undefined
-    return script?.wrapped !== undefined && !this.#loaded.has(script)
+    if (!script?.isLua || this.#loaded.has(script)) return false
+    return !this.abilities.mayEvictScripts || this.#pinned < MAX_PINNED_ONCE || script.uses > 0
   }
 
   /** A command is being executed, or has been. */
@@ -294,9 +289,13 @@ export class Recorder {
       // The wrapper writes, so the server cannot keep such a script from writing.
       const isReadOnly = script.declaresNoWrites || specOf(command).runsReadOnlyScript
       const mayWrap = !isReadOnly || (this.#isStrict && callsOnlyReads(script, this.#facts.commands))
-      return script.wrapped !== undefined && mayWrap && hasValidKeys(command)
+      return script.isLua && mayWrap && hasValidKeys(command)
     }
     if (data.length > MAX_COMMAND_BYTES || (kind === 'read' && !this.#mayRunReads)) return false
+    // No script could tell beforehand how much this returns.
+    if (kind === 'read' && specOf(call).listsKeys && mayReturnMuch(call)) return false
+    // It may have to be repeated before the writes behind it.
+    if (kind === 'read' && specOf(call).name === 'randomkey') return false
     const form = formOf(call)
     if (form === undefined || (blocks(call) && !this.mayStandIn) || form.args.length >= MAX_WORDS) return false
     // Lua would copy a large value for a reply that is known anyway.
@@ -331,6 +330,27 @@ export class Recorder {
     return isQuery && (!occupiesConnection || isIdempotent(name, command.args, 0))
   }
 
+  /**
+   * A script of a transaction that should have its own wrapper, if no server has compiled that yet. A wrapper that failed to
+   * compile would leave the transaction half applied. Returns a call of the wrapper that runs nothing, and its handler.
+   */
+  trialFor(members: readonly Entry[]): { readonly data: string; readonly read: (reply: unknown) => void } | undefined {
+    let counts: Map<AppScript, number> | undefined
+    for (const { command } of members) {
+      const script = this.scriptOf(command)
+      if (!script || script.compiles !== undefined || this.#tried.has(script)) continue
+      counts ??= new Map()
+      counts.set(script, (counts.get(script) ?? script.uses) + 1)
+      if ((counts.get(script) as number) < FREQUENT_USES) continue
+      this.#tried.add(script)
+      const read = (reply: unknown): void => {
+        if (reply === null || isCompileError(reply)) script.compiles = reply === null
+      }
+      return { data: encode('eval', script.wrapped().source, 0, this.#marker.key, 'none', 'none', 0, 0, ''), read }
+    }
+    return undefined
+  }
+
   /** Whether the server gives this refusal to the writes of a script too. */
   refusesScripts(refusal: Error): boolean {
     // A user without INFO does not see the version, but EVALSHA_RO came with the same one.
@@ -345,9 +365,7 @@ export class Recorder {
 
   send({ entries, position, transaction, allowsMulti, isAtRisk }: Recording, done: (outcome: Outcome) => void): void {
     const [wire, marker] = [this.#wire, this.#marker]
-    const parts: readonly Part[] = transaction
-      ? this.#partsOf(entries)
-      : [{ entries, script: this.scriptOf((entries[0] as Entry).command) }]
+    const parts = transaction ? this.#partsOf(entries) : [this.#partOf(entries)]
     const link = marker.nextLink()
     const chain = `${this.#marker.encodedKey}${encodeNumber(link)}${encodeNumber(link + 1)}${encodeNumber(position)}`
     // A missing script would leave a transaction half applied, or end the application's WATCH.
@@ -364,20 +382,29 @@ export class Recorder {
         ? parts.flatMap((part) => (part.script || part.isAside ? [] : part.entries))
         : []
     const checksFirst = parts.length > 1 && checked.length > 0
-    const droppable = marker.takeDroppable()
+    const droppable = marker.takeDroppable(this.#hasLargeRecord)
+    if (droppable) this.#hasLargeRecord = false
     let common = droppable ? `drop=${droppable} ` : ''
     if (checked.length > 0 && !checksFirst) common += 'acl '
     if (transaction) common += 'whole '
     else if (first.kind === 'blocking') common += 'pop '
 
-    for (const { script, entries } of parts) if (script) for (const { command } of entries) this.#pin(command, script)
+    for (const { script, entries } of parts) {
+      if (!script) continue
+      for (const { command } of entries) {
+        this.#pin(command, script)
+        script.uses++
+      }
+    }
+    /** The calls of scripts so far. In a long transaction, only the first are checked for having written. */
+    let calls = 0
     if (isFramed) wire.add(MULTI + marker.probe())
     if (checksFirst) {
       this.#addCommands(checked, loaded)
       wire.add(`${chain}${encodeNumber(0)}${encodeWord('acl only')}`)
     }
     let last = position - entries.length
-    for (const { script, entries, isAside } of parts) {
+    for (const { script, entries, isAside, isOwn = false } of parts) {
       const { command, kind, storage } = entries[0] as Entry
       last += entries.length
       if (isAside) {
@@ -390,37 +417,58 @@ export class Recorder {
         this.#addCommands(entries, loaded)
         if (entries.some(({ storage }) => storage === 'ifSmall')) options += ` room=${roomFor(entries)}`
       } else {
-        this.#addScript(entries, needsSources || script.isBroken ? script.compiling() : (script.wrapped as Lua), loaded)
+        this.#addScript(entries, script, isOwn, loaded)
         if (entries.length > 1) options += ` calls=${entries.length}`
         if (storage !== 'replicated') options += ' small'
         if (selects(command, script)) options += ` db=${databaseOf(command) ?? 0}`
         // Neither a part of a transaction nor a message, which the server does not count as a change, may be repeated.
-        if (this.#mayCountChanges && kind !== 'read' && script.checksLeft > 0)
+        if (this.#mayCountChanges && kind !== 'read' && script.checksLeft > calls)
           options += transaction || mayPublish ? ' count keep once' : isAtRisk?.() ? ' count keep' : ' count'
+        calls += entries.length
       }
       wire.add(`${chain}${encodeAscii(scoreOf(last))}${encodeAscii(options)}`)
     }
-    if (!isFramed) wire.request('', 1, (replies) => done(this.#read(parts, replies, link)))
+    let isText: boolean | undefined
+    const asText = (): boolean => (isText ??= !this.#redis.options.stringNumbers && entries.every(acceptsText))
+    if (!isFramed) wire.request('', 1, (replies) => done(this.#read(parts, replies, link, isText)), asText)
     else {
       const count = parts.length + Number(checksFirst) + 3
       wire.request(EXEC, count, (replies) => done(this.#readFramed(parts, replies, link)))
     }
   }
 
+  #partOf(entries: readonly Entry[]): Part {
+    const { command } = entries[0] as Entry
+    const script = this.scriptOf(command)
+    // A program defines only the scripts that it means to use again.
+    if (script && definedScriptOf(command)) script.uses += FREQUENT_USES
+    return { entries, script, isOwn: script !== undefined && hasOwnWrapper(script) }
+  }
+
   #partsOf(members: readonly Entry[]): Part[] {
-    const parts: Part[] = []
-    let run: Entry[] | undefined
+    const parts: Array<Part & { readonly entries: Entry[] }> = []
     for (const entry of members) {
       const isAside = !this.accepts(entry)
       const script = isAside ? undefined : this.scriptOf(entry.command)
-      if (run && !script && !isAside) run.push(entry)
-      else {
-        const entries = [entry]
-        parts.push({ entries, script, isAside })
-        run = script || isAside ? undefined : entries
-      }
+      const last = parts.at(-1)
+      const isAlike = last !== undefined && !last.isAside && !isAside && last.script === script
+      if (isAlike && (!script || (last.isOwn && this.#mayFollow(last.entries, entry, script)))) last.entries.push(entry)
+      else parts.push({ entries: [entry], script, isAside, isOwn: script?.compiles === true })
     }
     return parts
+  }
+
+  /** Whether one call of a wrapper can also run this call of its script in a transaction. */
+  #mayFollow(calls: readonly Entry[], entry: Entry, script: AppScript): boolean {
+    const first = calls[0] as Entry
+    const isAlike = isSameCall(first, entry) && first.storage === entry.storage && entry.call.args.length < MAX_WORDS
+    return (
+      isAlike &&
+      calls.length < MAX_COMMANDS &&
+      script.isStateless &&
+      !selects(entry.command, script) &&
+      !selects(first.command, script)
+    )
   }
 
   /** EVAL leaves a script in the server's cache, where any client can call it. Newer servers never evict a loaded one. */
@@ -437,11 +485,12 @@ export class Recorder {
     this.#wire.add(`*${words + 2 + MARKER_ARGS}\r\n${name}`)
   }
 
-  #addScript(entries: readonly Entry[], lua: Lua, loaded: WeakSet<Lua>): void {
+  #addScript(entries: readonly Entry[], script: AppScript, isOwn: boolean, loaded: WeakSet<Lua>): void {
     const wire = this.#wire
     const first = entries[0] as Entry
     const { args } = first.call
-    this.#addCall(lua, 1 + entries.length * (args.length - 2), loaded)
+    const lua = isOwn ? script.wrapped() : script.sharedWrapper()
+    this.#addCall(lua, 1 + entries.length * (args.length - 2) + Number(!isOwn), loaded)
     if (entries.length === 1) wire.add(afterScript(first))
     else {
       const keys = Number(args[1])
@@ -449,50 +498,13 @@ export class Recorder {
       for (const { call } of entries) wire.addWords(call.args.slice(2, 2 + keys))
       for (const { call } of entries) wire.addWords(call.args.slice(2 + keys))
     }
+    if (!isOwn) wire.add(encodeWord(script.source))
   }
 
   #addCommands(entries: readonly Entry[], loaded: WeakSet<Lua>): void {
-    const wire = this.#wire
-    const runs: Run[] = []
-    let run = runs[0]
-    let words = 2
-    for (const entry of entries) {
-      const { call, storage } = entry
-      const form = formOf(call) as Call
-      const mode = this.#modeOf(form)
-      if (form.name !== call.name) {
-        run = { form: call, mode: MODES.checked, storage, calls: [entry] }
-        runs.push(run)
-        words += call.args.length
-      }
-      const isAlike = run?.form.name === form.name && run.form.args.length === form.args.length
-      if (!run || !isAlike || run.mode !== mode || run.storage !== storage) {
-        run = { form, mode, storage, calls: [] }
-        runs.push(run)
-      }
-      run.calls.push(form === call ? entry : form)
-      words += form.args.length
-    }
-    this.#addCall(BATCH, words + runs.length, loaded)
-    let plan = ''
-    for (const { mode, form, calls, storage } of runs)
-      plan += `${plan ? ',' : '['}${mode},${form.args.length},${calls.length},${STORAGE[storage]}`
-    wire.add(NO_KEYS + encodeAscii(`${plan}]`))
-    for (const { form, calls } of runs) {
-      wire.add(encodeWord(form.name))
-      for (const call of calls) {
-        if ('data' in call) wire.add(argumentsOf(call))
-        else wire.addWords(call.args)
-      }
-    }
-  }
-
-  #modeOf(form: Call & { readonly isPerKey?: boolean }): number {
-    const { scriptReply } = specOf(form)
-    const isResp3 = scriptReply === 'typed' && this.#redis.protocol === 3
-    if (form.isPerKey) return isResp3 ? MODES.perKeyResp3 : MODES.perKey
-    if (scriptReply === 'counter' || scriptReply === 'increment') return MODES[scriptReply]
-    return isResp3 ? MODES.resp3 : MODES.plain
+    const runs = runsOf(entries, this.#redis.protocol, this.abilities, this.guards)
+    this.#addCall(BATCH, wordsIn(runs), loaded)
+    addRuns(this.#wire, runs)
   }
 
   // Replies
@@ -511,7 +523,7 @@ export class Recorder {
   }
 
   /** Reads the reply to each part. */
-  #read(parts: readonly Part[], replies: readonly unknown[], link: number): Outcome {
+  #read(parts: readonly Part[], replies: readonly unknown[], link: number, isText = false): Outcome {
     const scripted = replies.filter((_, index) => !parts[index]?.isAside)
     const [first] = scripted
     const hasRun = (reply: unknown): boolean =>
@@ -519,25 +531,26 @@ export class Recorder {
     if (!scripted.some(hasRun)) {
       if (first === null) return { type: 'skipped' }
       if (isTemporary(first)) return { type: 'refused', error: first }
-      const { script } = parts[0] as Part
-      if (!script || script.isBroken || !isError(first) || !first.message.startsWith('ERR Error compiling'))
-        return { type: 'unscripted', isMissing: isNoScript(first) }
-      script.isBroken = true
+      const { script, isOwn } = parts[0] as Part
+      if (!script || !isOwn || !isCompileError(first)) return { type: 'unscripted', isMissing: isNoScript(first) }
+      script.compiles = false
       return { type: 'skipped' }
     }
     const update: unknown = Array.isArray(first) ? first.at(-1) : undefined
     // A server refuses no further write of a script that has written, so this script has had no effect.
     if (isTemporary(update)) return { type: 'refused', error: update }
     const results: unknown[] = []
-    for (const [index, { entries, script, isAside }] of parts.entries()) {
+    for (const [index, { entries, script, isAside, isOwn }] of parts.entries()) {
       const reply = replies[index]
       if (script && isError(reply)) reply.message = reply.message.replace(/\b[0-9a-f]{40}\b/, script.sha)
       if (!Array.isArray(reply) || isAside) {
         for (const _ of entries) results.push(reply)
         continue
       }
+      if (script && isOwn) script.compiles = true
       const count = reply.length - 1
-      for (let at = 0; at < count; at++) results.push(this.decode((entries[at] as Entry).call, reply[at]))
+      for (let at = 0; at < count; at++)
+        results.push(this.replies.decode((entries[at] as Entry).call, reply[at], isText))
       this.#noteSize(Number(reply.at(-1)), count, script)
       if (count < entries.length) return { type: 'stopped', results, link }
     }
@@ -552,52 +565,8 @@ export class Recorder {
   #noteSize(bytes: number, calls: number, script: AppScript | undefined): void {
     if (script)
       script.checksLeft = bytes < 0 || bytes > ROOM_PER_WRITE * calls ? CHECKED_CALLS : script.checksLeft - calls
+    this.guards.noteBatch(Math.abs(bytes))
+    this.#hasLargeRecord ||= Math.abs(bytes) > LARGE_RECORD_BYTES
     if (Math.abs(bytes) > MAX_COMMAND_BYTES) this.#wire.request(encode('eval', COLLECT_GARBAGE, 0), 1)
-  }
-
-  /** Turns what a script has returned for a command into the server's own reply. */
-  decode(command: Call, reply: unknown): unknown {
-    const { scriptReply, name, mayBlock } = specOf(command)
-    // A holding list yields the bare element.
-    if (mayBlock && Buffer.isBuffer(reply) && popsOneList(command))
-      return [Buffer.from(command.args[0] as string), reply]
-    if (scriptReply === 'decimal' && this.#redis.protocol === 3) return this.#doublesIn(reply, depthOf(name))
-    if (name.startsWith('bitfield') && Array.isArray(reply))
-      return joinHalves(command, reply, (digits) => this.#integerOf(digits))
-    if ((scriptReply === 'counter' || scriptReply === 'wide') && Buffer.isBuffer(reply))
-      return this.#integerOf(String(reply))
-    if (scriptReply === 'increment' && Array.isArray(reply)) return this.#incrementIn(reply)
-    if (scriptReply === 'boolean' && this.#redis.protocol === 3 && !isError(reply))
-      return this.#decodesTypes ? Number(reply) === 1 : Number(reply)
-    if ((scriptReply !== 'hash' && scriptReply !== 'pairs') || !Array.isArray(reply) || this.#redis.protocol !== 3)
-      return reply
-    const flat: unknown[] = scriptReply === 'pairs' ? reply.flat() : reply
-    if (!this.#decodesTypes) return flat
-    return Object.fromEntries(flat.flatMap((key, index) => (index % 2 === 0 ? [[String(key), flat[index + 1]]] : [])))
-  }
-
-  #incrementIn(reply: readonly unknown[]): unknown {
-    if (!Array.isArray(reply[0])) return this.#redis.protocol === 3 ? this.#doublesIn(reply, 1) : reply
-    const [after = 0n, before = 0n] = reply[0].map((digits) => BigInt(String(digits)))
-    return [after, after - before].map((value) => this.#integerOf(`${value}`))
-  }
-
-  #doublesIn(value: unknown, depth: number): unknown {
-    if (Array.isArray(value)) return value.map((each) => this.#doublesIn(each, depth - 1))
-    if (depth !== 0 || !Buffer.isBuffer(value)) return value
-    if (this.#redis.options.stringNumbers) return String(value)
-    return this.#decodesTypes ? Number(String(value).replace('inf', 'Infinity')) : value
-  }
-
-  /** Whether ioredis decodes maps as objects, and doubles as numbers. */
-  get #decodesTypes(): boolean {
-    return this.#redis.protocol === 3 && this.#redis.options.replyMapping === 'resp3'
-  }
-
-  /** ioredis rounds after each digit, so its result can differ from the nearest number. */
-  #integerOf(text: string): number | string {
-    if (this.#redis.options.stringNumbers) return text
-    const size = [...text.replace('-', '')].reduce((sum, digit) => sum * 10 + Number(digit), 0)
-    return text.startsWith('-') ? -size : size
   }
 }

@@ -2,19 +2,26 @@ import type { Clock } from '../base/clock.js'
 import type { Round } from '../replication/replica-counter.js'
 import { type Cover, WAIT_SLICE_MS, WaitLoop } from '../replication/wait-loop.js'
 import { encodeCommand } from '../server/exchange.js'
+import { Latency } from './latency.js'
 import { isError, type Marker, obstacleOf } from './marker.js'
 import type { Wire } from './wire.js'
 
 /** A burst gets its first round after this many batches. */
 const EARLY_BATCHES = 2
 
-/** A round is overdue once it has taken this many times as long as the last one. */
-const OVERDUE_FACTOR = 1.5
+/** WAIT blocks the server's side for only a part of its round trip, so a second one may follow it. */
+const MAX_WAITS = 2
 
-/** A round that is waiting for the replicas. */
+/** A master that has stopped answering is sent no more rounds than this. */
+const MAX_OUTSTANDING = 24
+
+const always = (): boolean => true
+
+/** A round without a reply. */
 interface Outstanding {
   readonly ticket: number
-  readonly sentAt: number
+  /** Whether it has a WAIT, which blocks the commands behind it. */
+  readonly blocks: boolean
   /** Whether it was sent in the middle of a burst. */
   isEarly: boolean
 }
@@ -22,8 +29,12 @@ interface Outstanding {
 /** What the option `durable` requires of a connection. */
 export interface Durability {
   round(timeoutMs: number, offset: number | undefined): Round
+  /** A round without WAIT. */
+  look(offset: number | undefined): Round
   /** A round that needs no write to cover those of other clients. It does not wait. */
   poll(offset: number | undefined): Round
+  /** Whether a round finds the offset of its writes, so that a later one can confirm them. */
+  readsOffsets(): boolean
   readonly timeoutMs: number
 }
 
@@ -42,8 +53,8 @@ interface RoundsEvents {
 }
 
 /**
- * Runs the {@link WaitLoop} on the connection that writes. A round takes a round trip to the master and one to the replica, but
- * blocks the server's side only for the second, so one more group of writes and its round may follow it. Further writes are held.
+ * Runs the {@link WaitLoop} on the connection that writes. Its WAIT lasts only as long as a nearby replica needs, so that it
+ * holds up no other command for long. It still makes the master ask the replicas, whose answers a later round finds with ROLE.
  */
 export class Rounds extends WaitLoop {
   /** The replies of the rounds that are waiting for the replicas. */
@@ -53,12 +64,21 @@ export class Rounds extends WaitLoop {
   readonly #onMoved: (error: Error) => void
   /** Renewing the marker is a write that the server propagates, so the WAIT behind it covers all earlier ones. */
   readonly #cover: Cover
-  /** No write is sent before this ticket is confirmed. Writes that stay in the client can be rejected as not executed. */
-  #barrier = 0
+  readonly #latency = new Latency()
+  /** The last ticket that a WAIT has followed. */
+  #asked = 0
   /** The last ticket of {@link issueBarrier}, which no write may pass. */
-  #strictBarrier = 0
+  #barrier = 0
   readonly #outstanding: Outstanding[] = []
-  #lastRoundMs = 0
+  /** When the last round was sent, and the last one with a WAIT. */
+  #sentAt = Number.NEGATIVE_INFINITY
+  #askedAt = Number.NEGATIVE_INFINITY
+  /** Whether the last WAIT was satisfied by replicas that do not suffice, so that the next asks for more at once. */
+  #needsMore = false
+  #remindedAt = Number.NEGATIVE_INFINITY
+  /** Whether the last reminder for the oldest unconfirmed ticket has renewed the marker. */
+  #hasRenewed = false
+  #isFinishing = false
   /** Called when a round has its reply. */
   #afterRound: (() => void) | undefined
   /** Whether the marker could not be renewed, as on a full master, so that the replicas' own reports have to be awaited. */
@@ -85,30 +105,74 @@ export class Rounds extends WaitLoop {
     if (!parts.durable) this.confirmed = Number.POSITIVE_INFINITY
   }
 
+  /** Writes are held once the replicas are silent, because those that stay in the client can be rejected as not executed. */
   get allowsWrites(): boolean {
-    if (this.confirmed >= this.#barrier) return true
-    const round = this.#sharedRound
-    return round !== undefined && this.#parts.clock.now() - round.sentAt < OVERDUE_FACTOR * this.#lastRoundMs
+    if (this.confirmed >= Math.max(this.#asked, this.#barrier)) return true
+    if (this.shortage || this.#isPolling || this.confirmed < this.#barrier) return false
+    if (this.#isFinishing) return true
+    const { clock, durable } = this.#parts
+    const sharesWait = this.#latency.spacingMs > 0 && durable?.readsOffsets()
+    return (sharesWait || this.#hasRoomForWait) && !this.#latency.isSilent(clock.now())
   }
 
-  /** The only outstanding round, if another may follow it. */
-  get #sharedRound(): Outstanding | undefined {
-    const round = this.#outstanding.length === 1 ? this.#outstanding[0] : undefined
-    const isSteady = !this.shortage && !this.#isPolling && this.confirmed >= this.#strictBarrier
-    return isSteady && !round?.isEarly ? round : undefined
+  /** Whether the replicas take so long that an independent read should not wait for an earlier write. */
+  get isSlow(): boolean {
+    return this.confirmed < this.issued && this.#latency.isSlow(this.#parts.clock.now())
+  }
+
+  /** When to call {@link maintain} again, even if nothing happens; `undefined` if every ticket is confirmed. */
+  get intervalMs(): number | undefined {
+    return this.confirmed < this.issued ? this.#latency.intervalMs(this.#parts.clock.now()) : undefined
+  }
+
+  get #hasRoomForWait(): boolean {
+    let waits = 0
+    for (const { blocks, isEarly } of this.#outstanding) waits += isEarly ? MAX_WAITS : Number(blocks)
+    return waits < MAX_WAITS
   }
 
   /** Returns the ticket of a write that the replicas must have before another is sent. */
   issueBarrier(): number {
-    this.#strictBarrier = this.#barrier = this.issue()
+    this.#barrier = this.issue()
     return this.#barrier
   }
 
-  /** A new write gets its round at once. A round is repeated only while a write waits, because it would hold up reads. */
-  isDue(isWriteWaiting: boolean): boolean {
-    if (this.confirmed >= this.issued) return false
-    const isNew = this.issued > this.#barrier
-    return this.owed > 0 ? isNew && this.#sharedRound !== undefined : isNew || isWriteWaiting
+  /** Sends the round that is due, if any. A round is repeated only while `isWriteWaiting`. */
+  maintain(isWriteWaiting: boolean): void {
+    if (this.confirmed >= this.issued) return
+    const { durable, clock } = this.#parts
+    const now = clock.now()
+    if (!durable || now < this.#notBefore) return
+    const latency = this.#latency
+    const isIdle = this.#outstanding.length === 0
+    const isNew = this.issued > this.#asked
+    const isBrief = durable.readsOffsets() && !this.#isPolling
+    if (isNew && (isIdle || (!this.shortage && !this.#isPolling && this.#hasRoomForWait))) {
+      if (!isBrief || now - this.#askedAt >= latency.spacingMs) this.#send(true, now)
+    } else if (!isBrief || (this.#needsMore && isIdle)) {
+      if (isIdle && isWriteWaiting) this.#send(true, now)
+    } else if (now - this.#sentAt >= latency.intervalMs(now) && this.#outstanding.length < MAX_OUTSTANDING) {
+      // An idle server notices the timeout of a WAIT only at its next event, which ROLE provides.
+      const isLate = isWriteWaiting && latency.isLate(now)
+      const holdsOthers = !isIdle && (this.#wire.owed > this.owed || (isLate && this.#outstanding.length > 1))
+      if (isLate && now - this.#remindedAt >= latency.lateMs) this.#remind(now)
+      else if (holdsOthers || (isIdle && isWriteWaiting && latency.isExpected(now))) this.#send(false, now)
+    }
+  }
+
+  /**
+   * After a partial resync, Nagle's algorithm holds a replica's answer back until the master sends it something. A write does that.
+   * Another WAIT would too, but its own answer would be held in turn, so it is tried second.
+   */
+  #remind(now: number): void {
+    const isSecond = this.#hasRenewed || this.shortage !== undefined
+    this.#remindedAt = now
+    this.#hasRenewed = !isSecond
+    if (!isSecond) {
+      this.owed++
+      this.#wire.request(encodeCommand(this.#cover.command), 1, () => this.owed--)
+    }
+    this.#send(isSecond && this.#hasRoomForWait, now)
   }
 
   /**
@@ -116,55 +180,73 @@ export class Rounds extends WaitLoop {
    * one while the servers work on the other.
    */
   sendEarly(): void {
-    if (this.owed > 0 || !this.isDue(false) || this.issued - this.#barrier < EARLY_BATCHES || !this.allowsWrites) return
-    this.send()
+    if (this.owed > 0 || this.issued - this.#asked < EARLY_BATCHES || this.#latency.spacingMs > 0) return
+    if (this.allowsWrites) this.maintain(false)
     for (const round of this.#outstanding) round.isEarly = true
   }
 
   /** The connection is about to end, so the rest of a burst does not wait for its first round. */
   finish(): void {
-    if (this.#outstanding[0]?.isEarly) this.#barrier = this.confirmed
+    this.#isFinishing ||= this.#outstanding[0]?.isEarly === true
   }
 
   /** Calls `then` once no write is waiting on the server behind a WAIT. */
   afterBlockedWrites(then: () => void): void {
-    const [round] = this.#outstanding
+    const round = this.#outstanding.find(({ blocks }) => blocks)
     this.#afterRound = undefined
     if (round && round.ticket < this.issued) this.#afterRound = () => this.afterBlockedWrites(then)
     else then()
   }
 
-  /** Sends a WAIT for everything that was sent so far. */
-  send(): void {
-    const { durable, clock } = this.#parts
-    const since = clock.now()
-    if (!durable || since < this.#notBefore) return
-    const ms = Math.min(WAIT_SLICE_MS, durable.timeoutMs)
-    const isPolling = this.#isPolling
-    const { commands, read } = isPolling
-      ? this.next((offset) => durable.poll(offset), undefined)
-      : this.next((offset) => durable.round(ms, offset), this.#cover)
-    this.owed += commands.length
-    this.#outstanding.push({ ticket: this.issued, sentAt: since, isEarly: false })
-    this.#barrier = this.issued
-    this.#wire.request(commands.map(encodeCommand).join(''), commands.length, (replies) => {
-      const { shortage } = this
-      const error = read(replies)
-      this.owed -= commands.length
-      this.#outstanding.shift()
-      this.#lastRoundMs = this.shortage ? 0 : clock.now() - since
-      this.#afterRound?.()
-      if (error && obstacleOf(error) === 'moved') {
-        this.shortage = shortage
-        this.#onMoved(error)
-      } else if (error || (isPolling && this.shortage)) this.#notBefore = since + WAIT_SLICE_MS
-      // Only a poll counts up to an offset that covers the reads, so no other round may follow one that has fallen short.
-      else if (isPolling) this.#isPolling = false
-    })
-  }
-
   /** No write waits any more, so the last count may be out of date by the next one. */
   forgetShortage(): void {
     this.shortage = undefined
+  }
+
+  /** Sends a round for everything that was sent so far. */
+  #send(asks: boolean, now: number): void {
+    const { clock } = this.#parts
+    const durable = this.#parts.durable as Durability
+    const [latency, isPolling, ticket] = [this.#latency, this.#isPolling, this.issued]
+    // Without an offset, each brief WAIT would be for newer writes than the last, and never catch a distant replica.
+    const ms = Math.min(durable.readsOffsets() ? latency.waitMs(now) : WAIT_SLICE_MS, durable.timeoutMs)
+    const isOverdue = (): boolean => {
+      latency.confirmed(this.confirmed, clock.now())
+      return latency.isOverdue(clock.now())
+    }
+    const { commands, read } = isPolling
+      ? this.next((offset) => durable.poll(offset), undefined)
+      : asks
+        ? this.next((offset) => durable.round(ms, offset), this.#cover, isOverdue)
+        : this.next((offset) => durable.look(offset), undefined, isOverdue)
+    this.owed += commands.length
+    this.#outstanding.push({ ticket, blocks: asks, isEarly: false })
+    this.#sentAt = now
+    if (asks) {
+      latency.asked(ticket, now)
+      this.#asked = ticket
+      this.#askedAt = now
+    }
+    this.#wire.request(
+      commands.map(encodeCommand).join(''),
+      commands.length,
+      (replies) => {
+        const { shortage, confirmed } = this
+        const { error, isPremature } = read(replies)
+        this.owed -= commands.length
+        this.#outstanding.shift()
+        if (this.confirmed > confirmed) this.#hasRenewed = false
+        this.#needsMore = this.confirmed < ticket && !isPremature
+        latency.confirmed(this.confirmed, clock.now())
+        this.#afterRound?.()
+        if (error && obstacleOf(error) === 'moved') {
+          this.shortage = shortage
+          this.#onMoved(error)
+        } else if (error || (isPolling && this.shortage)) this.#notBefore = now + WAIT_SLICE_MS
+        // Only a poll counts up to an offset that covers the reads, so no other round may follow one that has fallen short.
+        else if (isPolling) this.#isPolling = false
+      },
+      always,
+    )
   }
 }

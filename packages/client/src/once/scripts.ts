@@ -5,12 +5,17 @@ import { type Lua, sha1, wrap } from './lua.js'
 
 /** What the source of one of the application's scripts shows. */
 export interface AppScript extends Lua {
-  /** `undefined` if it is not Lua. */
-  readonly wrapped: Lua | undefined
-  /** The wrapper that also works if the source does not compile. */
-  readonly compiling: () => Lua
-  /** Whether a server has failed to compile `wrapped`. */
-  isBroken: boolean
+  readonly isLua: boolean
+  /** Its own wrapper, which is quicker than a shared one, but takes room on the server for good. */
+  readonly wrapped: () => Lua
+  /** The wrapper that takes the source as an argument. It also works if that does not compile. */
+  readonly sharedWrapper: () => Lua
+  /** Whether a server has compiled `wrapped`; `undefined` if none has been asked to. */
+  compiles: boolean | undefined
+  /** How often it has been sent. */
+  uses: number
+  /** Whether its calls in a transaction can run as one, because none leaves a state behind for the next. */
+  readonly isStateless: boolean
   /** Whether several calls can run as one without any client being able to tell. */
   readonly isBatchable: boolean
   readonly calls: ReturnType<typeof callsOf>
@@ -32,8 +37,22 @@ const MAX_TOTAL_LENGTH = 2 * 1024 * 1024
 /** The check of whether a script wrote costs the server about as much as a short script, so it ends where it finds nothing. */
 export const CHECKED_CALLS = 32
 
-/** A script with one of these can take long, read a clock, or leave a state behind for the next call. */
-const NOT_BATCHABLE = /^#!|\b(?:for|while|repeat|function|os|random|randomseed|rep|setresp|set_repl)\b/
+/** A program can generate a script for each call, so only one with this many calls gets a wrapper of its own. */
+export const FREQUENT_USES = 8
+
+/** A script with one of these can leave a state behind for the next call, or see the arguments of the others. */
+const STATEFUL = /^#!|\b(?:random|randomseed|setresp|set_repl|_G|getfenv|loadstring)\b/
+
+/** A script with one of these can take long, or read a clock. */
+const SLOW = /\b(?:for|while|repeat|function|os|rep)\b/
+
+/** By their hashes, so that a connection knows which it has loaded. */
+const sharedWrappers = new Map<string, Lua>()
+
+const shared = (wrapper: Lua): Lua => {
+  if (!sharedWrappers.has(wrapper.sha)) sharedWrappers.set(wrapper.sha, wrapper)
+  return sharedWrappers.get(wrapper.sha) as Lua
+}
 
 const scripts = new Map<string, AppScript>()
 let totalLength = 0
@@ -50,14 +69,18 @@ const describe = (source: string): AppScript => {
   const code = withoutComments(source)
   const calls = callsOf(code)
   const isFast = (name: string): boolean => ['fast', 'timed'].includes(specOf({ name }).batching ?? '')
-  let compiling: Lua | undefined
+  const isStateless = !STATEFUL.test(code)
+  let [wrapped, sharedWrapper]: Array<Lua | undefined> = []
   return {
     source,
     sha,
-    wrapped: isLua ? wrap(source, sha, false) : undefined,
-    compiling: () => (compiling ??= wrap(source, sha, true)),
-    isBroken: false,
-    isBatchable: calls.isComplete && calls.names.every(isFast) && !NOT_BATCHABLE.test(code),
+    isLua,
+    wrapped: () => (wrapped ??= wrap(source, sha)),
+    sharedWrapper: () => (sharedWrapper ??= shared(wrap(source))),
+    compiles: undefined,
+    uses: 0,
+    isStateless,
+    isBatchable: calls.isComplete && calls.names.every(isFast) && isStateless && !SLOW.test(code),
     calls,
     declaresNoWrites,
     readsStream: calls.names.some((name) => specOf({ name }).readsStream),
@@ -73,6 +96,7 @@ export const scriptOf = (source: string): AppScript => {
   if (script === undefined) {
     if (scripts.size >= MAX_SCRIPTS || totalLength > MAX_TOTAL_LENGTH) {
       scripts.clear()
+      sharedWrappers.clear()
       totalLength = 0
     }
     totalLength += source.length
@@ -81,6 +105,8 @@ export const scriptOf = (source: string): AppScript => {
   }
   return script
 }
+
+export const hasOwnWrapper = ({ uses, compiles }: AppScript): boolean => uses >= FREQUENT_USES && compiles !== false
 
 /** Whether a call of a script may publish. It may if its source is unknown. */
 export const publishes = (call: Call, script: AppScript | undefined): boolean =>

@@ -7,7 +7,7 @@ import { withOutcome } from '../delivery/errors.js'
 import { mayHaveTakenEffect, record } from '../delivery/history.js'
 import { scriptMayHavePublished } from '../delivery/retry/published.js'
 import { isSuspect } from '../delivery/suspects.js'
-import { ownCommand, type Sendable, stopBlockingTimeout } from '../ioredis/command.js'
+import { ownCommand, type Sendable, stopBlockingTimeout, wantsText } from '../ioredis/command.js'
 import { serverOf } from '../server/description.js'
 import { isDenied } from '../server/exchange.js'
 import { parseInfo } from '../server/info.js'
@@ -15,9 +15,21 @@ import type { ReplicationInfo } from '../server/replication.js'
 import { membersOf, type Transaction, transactionOf } from '../session/transactions.js'
 import { Chain } from './chain.js'
 import { judge, mayBeUnserved, type Verdict } from './doubt.js'
-import { type Doubt, Entry, GONE, isExec, isWrite, REJECTED, type Route, type Unbatched } from './entry.js'
+import {
+  type Doubt,
+  Entry,
+  GONE,
+  isExec,
+  isWrite,
+  REJECTED,
+  type Route,
+  sendsMessage,
+  type Unbatched,
+} from './entry.js'
 import { readOverwritten, undecided } from './errors.js'
+import { listsKeys } from './hidden-keys.js'
 import { type HoldingList, holdingListFor, popsOneList } from './holding-list.js'
+import { awaitFreeing } from './lazy-flush.js'
 import {
   EXEC,
   encode,
@@ -31,10 +43,12 @@ import {
   readOutcome,
 } from './marker.js'
 import type { ConnectionParts } from './parts.js'
+import { flushesLazily } from './plan.js'
 import { PopEvidence } from './pop-evidence.js'
 import { isMalformedInScript, isNotRunByScript, type Recording } from './recorder.js'
 import { namesWrite, publishes } from './scripts.js'
 import { reportPop } from './uncertain-pop.js'
+import type { Receiver } from './wire.js'
 
 /** This limits what has to be sent again behind a batch that has failed, and the records in the marker. */
 const MAX_BATCHES = 4096
@@ -63,6 +77,40 @@ const firstWaitingMember = (entry: Entry): Entry => {
   return first
 }
 
+/** Receives the reply to a command that was sent as it is. A closure for each would slow reads down. */
+class PlainReply implements Receiver {
+  readonly #entry: Entry
+  readonly #epoch: number
+  readonly #take: (entry: Entry, epoch: number, reply: unknown) => void
+  #reply: unknown
+
+  constructor(entry: Entry, epoch: number, take: (entry: Entry, epoch: number, reply: unknown) => void) {
+    this.#entry = entry
+    this.#epoch = epoch
+    this.#take = take
+  }
+
+  wantsText(): boolean {
+    return wantsText(this.#entry.command)
+  }
+
+  add(reply: unknown): boolean {
+    this.#reply = reply
+    return true
+  }
+
+  end(): void {
+    this.#take(this.#entry, this.#epoch, this.#reply)
+  }
+}
+
+/** The entries of a batch that has run, without those before which it has stopped. */
+const executedOf = (sent: readonly Entry[], { entries, position }: Recording, outcome: Outcome): readonly Entry[] => {
+  if (outcome.type !== 'stopped') return sent
+  const last = position - entries.length + outcome.results.length
+  return sent.slice(0, sent.findLastIndex((entry) => entry.position > 0 && entry.position <= last) + 1)
+}
+
 /** Each database has a marker of its own, so these commands remove the marker or put another in its place. */
 export const changesMarker = ({ command }: Entry): boolean =>
   specOf(command).replacesDatabase || specOf(command).name === 'select'
@@ -84,6 +132,7 @@ export class Sender {
   /** The epoch of each batch without a reply, and how many there may be. A failure lowers that, so that little is sent in vain. */
   readonly #batches: number[] = []
   #window = MAX_BATCHES
+  #isFinishing = false
   /** The epoch of the last batch on the route `multi`. */
   #multiEpoch = -1
   /** The sequence number of the last entry that was counted as refused. */
@@ -150,8 +199,10 @@ export class Sender {
     return obstacles.mayWrite && this.chain.ensureLinked() && (!writes || rounds.allowsWrites)
   }
 
-  /** The connection is about to end, so there will be no time for a small window to grow. */
-  openWindow(): void {
+  /** The connection is about to end, so there will be no time for a small window to grow, or to wait for a flush. */
+  finish(): void {
+    this.#isFinishing = true
+    this.chain.finish()
     this.#window = MAX_BATCHES
   }
 
@@ -160,14 +211,17 @@ export class Sender {
   /** Sends a read or a message as it is. */
   sendPlain(entry: Entry): void {
     const { wire, backlog, recorder } = this.#parts
-    const { epoch } = backlog
     this.begin([entry], 'plain')
     if (blocks(entry.call)) this.#exclusive = entry
     recorder.addUnscripted(entry)
-    wire.request('', 1, ([reply]) => {
-      // A read behind a failed batch has not seen its writes.
-      if (backlog.epoch === epoch || entry.kind === 'message') this.#setResult(entry, reply, 0)
-    })
+    wire.expect(new PlainReply(entry, backlog.epoch, this.#takePlain), 1)
+  }
+
+  readonly #takePlain = (entry: Entry, epoch: number, reply: unknown): void => {
+    const { backlog, recorder } = this.#parts
+    if (entry.restriction === 'no-script') recorder.guards.noteReply(entry, reply)
+    // A read behind a failed batch has not seen its writes.
+    if (backlog.epoch === epoch || entry.kind === 'message') this.#setResult(entry, reply, 0)
   }
 
   /** Sends writes, and the reads between them, as one unit. */
@@ -177,6 +231,7 @@ export class Sender {
     const last = entries.at(-1) as Entry
     this.begin(entries, route)
     const ticket = entries.some(({ kind }) => kind === 'write') ? rounds.issue() : 0
+    const awaitsFreeing = route === 'script' && !this.#isFinishing && flushesLazily(first, recorder.abilities)
     const isAtRisk = (): boolean => entries.some((entry) => hazards.of(entry) === 'overwritten')
     this.sendMarked(
       entries,
@@ -190,12 +245,28 @@ export class Sender {
           else if (outcome.type === 'invalid') this.#applyQueueError(entry, outcome.queued[index])
           else if (outcome.type === 'unscripted' && !outcome.isMissing) entry.restriction = 'no-script'
         }
+        const next = outcome.type === 'stopped' ? entries[count] : undefined
+        if (next && recorder.guards.appliesTo(next)) next.restriction = 'no-script'
+        if (outcome.type === 'executed' && awaitsFreeing && !this.#isFinishing) this.#awaitFreeing(first)
         if (first.kind !== 'blocking') return
         if (first.restriction === 'no-script') recorder.mayStandIn = false
         else if (outcome.type === 'stopped') first.restriction = 'must-block'
       },
     )
     if (changesMarker(first)) this.chain.markerReplaced(true)
+    if (awaitsFreeing) this.#exclusive = first
+  }
+
+  /** As on the server itself, neither the reply to a flush nor a later command comes before its memory is free. */
+  #awaitFreeing(flush: Entry): void {
+    const { reply } = flush
+    if (isError(reply)) return
+    const complete = flush.awaitRest()
+    this.#checks++
+    awaitFreeing(this.#parts, () => {
+      this.#checks--
+      complete(reply)
+    })
   }
 
   /** Sends commands that run only if the marker has the expected link. `sent` are the entries that get the replies. */
@@ -213,8 +284,8 @@ export class Sender {
       this.#batches.shift()
       if (isObsolete && !('results' in outcome)) return
       // The batch has run after all, which the next connection must know if this one is lost.
-      const executed = outcome.type === 'stopped' ? sent.slice(0, outcome.results.length) : sent
-      if (isObsolete) for (const entry of executed) if (entry.isWaiting) entry.markSent(route)
+      if (isObsolete)
+        for (const entry of executedOf(sent, recording, outcome)) if (entry.isWaiting) entry.markSent(route)
       setReplies(outcome)
       if (isObsolete) this.#rejectOvertaken(position, replies)
       if (outcome.type === 'unscripted' && outcome.isMissing) recorder.forgetScripts()
@@ -264,11 +335,11 @@ export class Sender {
     wire.addCommand(list.move)
     wire.request('', 1, ([reply]) => {
       moved = reply
-      if (hasData(moved)) entry.served = recorder.decode(call, moved)
+      if (hasData(moved)) entry.served = recorder.replies.decode(call, moved)
     })
     this.sendMarked([entry], { entries: [pop], position: entry.position }, 'script', (outcome) => {
-      entry.served = undefined
-      if (outcome.type === 'executed') this.#setResult(entry, recorder.decode(call, outcome.results[0]), 0)
+      if (entry.served !== undefined) entry.served = undefined
+      if (outcome.type === 'executed') this.#setResult(entry, recorder.replies.decode(call, outcome.results[0]), 0)
       else if (hasData(moved)) {
         // The pop is sent again, but the element may stay in the holding list for as long as the master refuses writes.
         record(command, { mayHaveRun: true })
@@ -302,7 +373,9 @@ export class Sender {
       const isShown = isRefusal(reply) && (isError(before) || isError(after))
       const refusal = isShown ? reply : hidden[0]
       const isUnclear = !isShown && hidden.length === 1
-      if (refusal === undefined) {
+      // A full master has not run the command, so the replicas have nothing to confirm.
+      if (!runsScript && isError(reply) && obstacleOf(reply) === 'full') entry.setReply(reply)
+      else if (refusal === undefined) {
         entry.setReply(reply, kind === 'message' ? 0 : rounds.issue())
         recorder.evaluating(command)
         this.addTrailer(entry)
@@ -365,16 +438,18 @@ export class Sender {
 
   /** Marks entries as sent, and moves the cursor past them. */
   begin(entries: readonly Entry[], route: Route): void {
-    const { marker, backlog, recorder } = this.#parts
+    const { marker, backlog, recorder, wire, hiddenKeys } = this.#parts
     for (const entry of entries) {
       // The commands of a transaction have the position of their EXEC.
       if (entry.kind !== 'member') entry.position ||= marker.nextPosition()
       entry.markSent(route)
       if (entry.kind !== 'read' && specOf(entry.command).mayBlock) stopBlockingTimeout(entry.command)
-      if (entry.command.followUp) this.#parts.wire.followUps.push(entry.command.followUp)
+      if (entry.command.followUp) wire.followUps.push(entry.command.followUp)
+      if (listsKeys(entry.command)) hiddenKeys.beforeSending(entry.command, wire)
       backlog.cursor = entry.next
     }
     const last = entries.at(-1) as Entry
+    if (route !== 'plain' || sendsMessage(last)) this.chain.beforeWrite(this.server?.history)
     if (route === 'alone' || isSuspect(last.command)) this.#exclusive = last
     if (route === 'alone') last.unbatched = { markedBefore: this.chain.marked, offset: undefined, isMarked: false }
     recorder.evaluating((entries[0] as Entry).command)
@@ -552,7 +627,7 @@ export class Sender {
         break
       case 'stored':
         if (kind === 'member') this.#setStoredResults(entry, verdict.value as unknown[], ticket)
-        else this.#setBatchResult(entry, recorder.decode(command, verdict.value), ticket)
+        else this.#setBatchResult(entry, recorder.replies.decode(command, verdict.value), ticket)
         entry.keepRecoveredReply()
     }
     if (entry.hasReply) recorder.evaluating(command)
@@ -568,7 +643,7 @@ export class Sender {
     const members = membersOf(exec.command)
     const missing = [...members.entries()].filter(([at]) => stored[at] === undefined)
     const isComplete = missing.every(([, member]) => recorder.isStateless(member))
-    const results = members.map((member, at) => recorder.decode(member, stored[at]))
+    const results = members.map((member, at) => recorder.replies.decode(member, stored[at]))
     exec.setReply(isComplete ? results : GONE, ticket)
     if (!isComplete || missing.length === 0) return
     const complete = exec.awaitRest()

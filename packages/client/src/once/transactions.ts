@@ -4,8 +4,10 @@ import { showsData } from '../commands/effects.js'
 import { specOf } from '../commands/spec.js'
 import { historyOf } from '../delivery/history.js'
 import { causeOf, refusalOf } from '../delivery/retry/refusal.js'
+import { isSuspect } from '../delivery/suspects.js'
 import type { Sendable } from '../ioredis/command.js'
 import { membershipOf, type Transaction, transactionOf } from '../session/transactions.js'
+import { MAX_BYTES, MAX_COMMANDS, Sharing } from './batching.js'
 import { type Entry, isExec, type Kind, kindOf } from './entry.js'
 import { EXEC, encode, isError, isTemporary, MULTI, OK, QUEUED } from './marker.js'
 import type { ConnectionParts } from './parts.js'
@@ -33,6 +35,11 @@ interface Unit {
   readonly isWatched: boolean
 }
 
+const execOf = ({ pending }: Unit): Entry => pending.at(-1) as Entry
+
+/** The members have the positions up to that of EXEC. */
+const positionsIn = ({ members }: Unit): number => Math.max(1, members.length)
+
 export const isMulti = ({ command }: Entry): boolean => membershipOf(command)?.position === 0
 
 /** Whether a command inside MULTI is one that the server does not queue. */
@@ -45,9 +52,12 @@ const isNested = (command: Sendable): boolean => ['multi', 'watch'].includes(spe
 export class Transactions {
   readonly #parts: ConnectionParts
   readonly #sender: Sender
+  readonly #maySend: (multi: Entry) => boolean
   #open: OpenTransaction | undefined
 
-  constructor(parts: ConnectionParts, sender: Sender) {
+  /** `maySend` tells whether the channel would send the transaction that begins with this entry. */
+  constructor(parts: ConnectionParts, sender: Sender, maySend: (multi: Entry) => boolean) {
+    this.#maySend = maySend
     this.#parts = parts
     this.#sender = sender
   }
@@ -142,12 +152,7 @@ export class Transactions {
     const mustBeFirst = isWatched || kinds.includes('direct') || open !== undefined || members.some(hasOtherEffect)
     if (mustBeFirst && first !== backlog.first) return false
     const unit = { pending, members, kinds, isWatched: isWatched && session.isWatchedOnServer }
-    const writes = members.some(({ command }, at) => {
-      if (kinds[at] === 'read' || kinds[at] === 'message') return false
-      // A master that refuses writes refuses a pop before it looks at its timeout.
-      if (kinds[at] === 'blocking') return true
-      return changesData(facts.commands, command) && !recorder.isStateless(command)
-    })
+    const writes = this.#writes(unit)
     if (open?.isDoomed) this.#sendUnmarked({ ...unit, members: [] }, 'plain', INVALID)
     else if (open?.isUnguarded && isWatched) this.#answer(pending, null)
     else if (!writes && !kinds.includes('message')) this.#stepReads(unit)
@@ -158,6 +163,16 @@ export class Transactions {
       if (sender.hasRoomForBatch) this.#sendMarked(unit, writes)
     } else if (!writes && obstacles.isRefusing) this.#sendUnmarked(unit, 'plain')
     return !exec.isWaiting
+  }
+
+  #writes({ members, kinds }: Unit): boolean {
+    const { connector, recorder } = this.#parts
+    return members.some(({ command }, at) => {
+      if (kinds[at] === 'read' || kinds[at] === 'message') return false
+      // A master that refuses writes refuses a pop before it looks at its timeout.
+      if (kinds[at] === 'blocking') return true
+      return changesData(connector.watch.facts.commands, command) && !recorder.isStateless(command)
+    })
   }
 
   /** A transaction that only reads is sent like a write if its reply has to be stored. */
@@ -176,19 +191,108 @@ export class Transactions {
     return pending.at(-1)?.restriction !== 'no-script' && this.#parts.recorder.acceptsTransaction(members)
   }
 
-  #sendMarked(unit: Unit, writes: boolean): void {
-    const { marker, rounds, delivery, hazards, recorder } = this.#parts
-    const { pending, members, kinds, isWatched } = unit
+  /** Whether a transaction is complete in itself, and one script can run all its commands. */
+  #isShareable({ pending, members, kinds, isWatched }: Unit): boolean {
+    const { command, restriction } = pending.at(-1) as Entry
+    if (isWatched || restriction || !isMulti(pending[0] as Entry) || members.length === 0 || isSuspect(command))
+      return false
+    return members.every(
+      (member, at) =>
+        kinds[at] !== 'blocking' &&
+        !isSuspect(member.command) &&
+        !this.#parts.recorder.scriptOf(member.command) &&
+        this.#parts.recorder.accepts(member),
+    )
+  }
+
+  /** The transaction that follows another, if it writes and is ready to be sent with it. */
+  #unitAfter(earlier: Unit): Unit | undefined {
+    const { connector, hazards } = this.#parts
+    const { next: first, position } = execOf(earlier)
+    if (first?.kind !== 'member' || !isMulti(first) || transactionOf(first.command)?.watch) return undefined
+    const pending = membersFrom(first)
     const exec = pending.at(-1) as Entry
-    const route = this.#mayStore(unit) ? 'script' : 'multi'
+    if (!isExec(exec.command) || pending.some(({ state, command }) => state !== 'queued' || command.isSettled))
+      return undefined
+    const members = pending.slice(1, -1)
+    const kinds = members.map(({ command }) => kindOf(command, connector.watch.facts))
+    const unit = { pending, members, kinds, isWatched: false }
+    // The marker stores the replies of a batch under its last position.
+    if (exec.position !== (position && position + members.length)) return undefined
+    const isReady = this.#writes(unit) && this.#mayStore(unit) && this.#maySend(first) && !hazards.holds(exec)
+    return isReady && this.#isShareable(unit) ? unit : undefined
+  }
+
+  /** The transactions from `first` on that can share a batch. */
+  #gather(first: Unit): Unit[] {
+    const units = [first]
+    if (execOf(first).next?.kind !== 'member' || !this.#isShareable(first)) return units
+    const sharing = new Sharing(first.pending[0] as Entry)
+    let [commands, bytes] = [0, 0]
+    for (let unit: Unit | undefined = first; unit; unit = this.#unitAfter(unit)) {
+      const { members, kinds } = unit
+      commands += members.length
+      for (const { data } of members) bytes += data.length
+      if (unit !== first) {
+        if (commands > MAX_COMMANDS || bytes > MAX_BYTES) break
+        if (!members.every((member, at) => sharing.allows(member, kinds[at] as Kind))) break
+        units.push(unit)
+      }
+      for (const [at, member] of members.entries()) sharing.add(member, kinds[at] as Kind)
+    }
+    return units
+  }
+
+  #begin(unit: Unit, route: 'script' | 'multi'): void {
+    const { marker, hazards, recorder } = this.#parts
+    const { pending, members, kinds } = unit
     let removed: ReadonlySet<Entry> | undefined
     for (const [at, member] of members.entries()) {
       const isShown = kinds[at] === 'read' || showsData(member.call) || recorder.removesNothing(member.command)
-      if (isShown) removed ??= hazards.removedIn(members)
+      // Only a later command can remove what this one shows.
+      if (isShown && at < members.length - 1) removed ??= hazards.removedIn(members)
       member.storage = isShown && !removed?.has(member) ? 'ifSmall' : 'replicated'
     }
-    exec.position ||= marker.nextPosition(members.length + 1)
+    execOf(unit).position ||= marker.nextPosition(positionsIn(unit))
     this.#sender.begin(pending, route)
+  }
+
+  /** Sends several transactions in one call of a script. */
+  #sendShared(units: readonly Unit[]): void {
+    for (const unit of units) this.#begin(unit, 'script')
+    const ticket = this.#parts.rounds.issue()
+    const [sent, entries]: [Entry[], Entry[]] = [[], []]
+    for (const { pending, members } of units) {
+      sent.push(...pending)
+      entries.push(...members)
+    }
+    const recording = { entries, position: (sent.at(-1) as Entry).position, transaction: { isWatched: false } }
+    this.#sender.sendMarked(sent, recording, 'script', (outcome) => {
+      let end = 0
+      for (const unit of units) {
+        const start = end
+        end += unit.members.length
+        if ('results' in outcome && end <= outcome.results.length)
+          this.#answer(unit.pending, outcome.results.slice(start, end), ticket)
+        else if (outcome.type === 'unscripted' && !outcome.isMissing) execOf(unit).restriction = 'unshared'
+      }
+    })
+  }
+
+  #sendMarked(unit: Unit, writes: boolean): void {
+    const route = this.#mayStore(unit) ? 'script' : 'multi'
+    const trial = route === 'script' ? this.#parts.recorder.trialFor(unit.members) : undefined
+    const units = route === 'script' && writes && !trial ? this.#gather(unit) : []
+    if (trial) this.#sender.requestExclusively(trial.data, 1, ([reply]) => trial.read(reply))
+    else if (units.length > 1) this.#sendShared(units)
+    else this.#sendSingle(unit, route, writes)
+  }
+
+  #sendSingle(unit: Unit, route: 'script' | 'multi', writes: boolean): void {
+    const { rounds, delivery } = this.#parts
+    const { pending, members, isWatched } = unit
+    const exec = execOf(unit)
+    this.#begin(unit, route)
     const ticket = writes ? rounds.issue() : 0
     const recording = { entries: members, position: exec.position, transaction: { isWatched } }
     this.#sender.sendMarked(pending, recording, route, (outcome) => {
@@ -208,11 +312,12 @@ export class Transactions {
   }
 
   /** Sends a transaction as it is. `extra` is one more command. */
-  #sendUnmarked({ pending, members, isWatched }: Unit, route: 'plain' | 'alone', extra = ''): void {
+  #sendUnmarked(unit: Unit, route: 'plain' | 'alone', extra = ''): void {
+    const { pending, members, isWatched } = unit
     const { wire, backlog, marker, recorder, rounds } = this.#parts
     const { epoch } = backlog
     const exec = pending.at(-1) as Entry
-    exec.position ||= marker.nextPosition(members.length + 1)
+    exec.position ||= marker.nextPosition(positionsIn(unit))
     this.#sender.begin(pending, route)
     wire.add(MULTI)
     for (const member of members) recorder.addUnscripted(member)
@@ -244,8 +349,11 @@ export class Transactions {
   /** Gives the commands of a transaction their replies. `queued` are those of the commands between MULTI and EXEC. */
   #answer(pending: readonly Entry[], result: unknown, ticket = 0, queued: readonly unknown[] = []): void {
     const exec = pending.at(-1) as Entry
-    for (const [index, entry] of pending.slice(0, -1).entries())
-      entry.setReply(isMulti(entry) ? OK : (queued[queued.length - pending.length + 1 + index] ?? QUEUED))
+    for (let index = 0; index < pending.length - 1; index++) {
+      const entry = pending[index] as Entry
+      const own = queued.length > 0 ? queued[queued.length - pending.length + 1 + index] : undefined
+      entry.setReply(isMulti(entry) ? OK : (own ?? QUEUED))
+    }
     exec.setReply(result, ticket)
     if (this.#open?.transaction === transactionOf(exec.command)) this.#open = undefined
     if (Array.isArray(result))

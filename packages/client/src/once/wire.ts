@@ -10,10 +10,39 @@ const FULL = 4096
 /** What waits in the socket can no longer be withdrawn when its caller gives up. */
 const CONGESTED = 2 * 1024 * 1024
 
-interface Request {
-  readonly count: number
-  readonly replies: unknown[]
-  readonly done: (replies: readonly unknown[]) => void
+/** Takes the next replies of a connection. */
+export interface Receiver {
+  /** Whether the strings of its next reply may be decoded as text, which is quicker than a Buffer for each. */
+  wantsText(): boolean
+  /** Returns whether that was its last reply. */
+  add(reply: unknown): boolean
+  /** Is called after its last reply. */
+  end(): void
+}
+
+type Done = (replies: readonly unknown[]) => void
+
+const never = (): boolean => false
+
+class Request implements Receiver {
+  readonly wantsText: () => boolean
+  readonly #count: number
+  readonly #done: Done | undefined
+  readonly #replies: unknown[] = []
+
+  constructor(count: number, done: Done | undefined, wantsText: () => boolean) {
+    this.#count = count
+    this.#done = done
+    this.wantsText = wantsText
+  }
+
+  add(reply: unknown): boolean {
+    return this.#replies.push(reply) === this.#count
+  }
+
+  end(): void {
+    this.#done?.(this.#replies)
+  }
 }
 
 /** Writes to one socket in place of ioredis, and collects the replies to what it has requested. */
@@ -22,7 +51,7 @@ export class Wire {
   owed = 0
   readonly #socket: Socket
   readonly #write: (data: Data) => void
-  readonly #requests: Request[] = []
+  readonly #receivers: Receiver[] = []
   #text = ''
   /** Those of the commands that are being added. They all ask for the offset, so a batch needs one query. */
   readonly followUps: FollowUp[] = []
@@ -88,10 +117,18 @@ export class Wire {
   }
 
   /** Adds `data`, and calls `done` with the next `count` replies that no earlier request has claimed. */
-  request(data: Data, count: number, done: Request['done'] = () => {}): void {
+  request(data: Data, count: number, done?: Done, wantsText: () => boolean = never): void {
     this.add(data)
+    this.expect(new Request(count, done, wantsText), count)
+  }
+
+  expect(receiver: Receiver, count: number): void {
     this.owed += count
-    this.#requests.push({ count, replies: [], done })
+    this.#receivers.push(receiver)
+  }
+
+  wantsText(): boolean {
+    return this.#receivers[0]?.wantsText() === true
   }
 
   addFollowUps(): void {
@@ -113,10 +150,10 @@ export class Wire {
 
   /** Returns whether the reply belongs to a request. Any other is that of a direct command, or a message. */
   receive(reply: unknown): boolean {
-    const request = this.#requests[0]
-    if (request === undefined) return false
+    const receiver = this.#receivers[0]
+    if (receiver === undefined) return false
     this.owed--
-    if (request.replies.push(reply) === request.count) this.#requests.shift()?.done(request.replies)
+    if (receiver.add(reply)) this.#receivers.shift()?.end()
     return true
   }
 

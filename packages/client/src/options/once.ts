@@ -28,7 +28,7 @@ export interface Durability {
 /** The key in which the server records the progress of a client with `resend: 'once'`. */
 export interface MarkerOptions {
   /**
-   * The start of the key's name, after `keyPrefix`. The name of the ACL user follows it.
+   * The start of the key's name. The name of the ACL user follows it, and `keyPrefix` precedes it if the user needs that.
    * @default 'switchmaster:once:'
    */
   readonly prefix?: string | undefined

@@ -11,6 +11,7 @@ import type { Sendable } from '../ioredis/command.js'
 import type { ReplyMapping } from '../ioredis/reply-mapping.js'
 import type { Send, Stage } from '../ioredis/stage.js'
 import { commandsThrough, redirect, type ViewSend } from '../ioredis/views.js'
+import type { HiddenKeys } from '../once/hidden-keys.js'
 import {
   checkReadFrom,
   FROM_OPTIONS,
@@ -37,6 +38,8 @@ export interface ReadsParts {
   /** Both are `undefined` for a client without sentinels. */
   readonly connector: TopologyConnector | undefined
   readonly delivery: Delivery | undefined
+  /** Defined for a client that keeps a marker. */
+  readonly hiddenKeys: HiddenKeys | undefined
 }
 
 const checkWrite = (write: unknown): PromiseLike<unknown> => {
@@ -163,11 +166,19 @@ export class ClientReads implements Stage, SideConnections {
       else if (pipeline && command.pipelineIndex === 0) isReadOnly = this.#mayLeaveMaster(pipeline, demand, router)
       if (isReadOnly) {
         command.pipelineIndex = undefined
+        this.#hideMarkers(command)
         return router.send(command, demand)
       }
       if (stream !== undefined || !this.#mustWait(command, demand)) return this.#toMaster(command, stream)
       return router.send(command, { from: 'master', after: demand.after })
     }
+  }
+
+  #hideMarkers(command: Sendable): void {
+    const { hiddenKeys } = this.#parts
+    if (!hiddenKeys || specOf(command).name !== 'keys') return
+    const { resolve } = command
+    command.resolve = (reply) => resolve.call(command, hiddenKeys.withoutMarkers(command, reply))
   }
 
   get #table(): CommandTable {
@@ -190,6 +201,8 @@ export class ClientReads implements Stage, SideConnections {
   readonly #isReadable = (command: Sendable): boolean | undefined => {
     const table = this.#table
     if (table === UNKNOWN_TABLE) return undefined
+    // Only the main connection draws again if this returns a marker.
+    if (this.#parts.hiddenKeys && specOf(command).name === 'randomkey') return false
     return isReadable(command, table) || isReadableScript(command, table)
   }
 
@@ -238,6 +251,7 @@ export class ClientReads implements Stage, SideConnections {
         markWritten(command)
         command.isRouted = false
         command.pipelineIndex = undefined
+        this.#hideMarkers(command)
         router.send(command, demand, database)
       }
     }

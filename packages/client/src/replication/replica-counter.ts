@@ -27,9 +27,14 @@ export interface Round {
    * Takes one reply for each command, and returns the server's error if the replicas could not be counted. `offset` covers
    * the writes, and `at` counts the replicas that have an earlier offset.
    */
-  read(
-    replies: readonly unknown[],
-  ): (Count & { readonly offset?: number; readonly at?: (offset: number) => Count }) | Error
+  read(replies: readonly unknown[]): RoundResult | Error
+}
+
+export interface RoundResult extends Count {
+  readonly offset?: number
+  readonly at?: (offset: number) => Count
+  /** Whether the round has ended before the replicas answered, so that a short count may only be early. */
+  readonly isPremature?: boolean
 }
 
 /** A WAIT for more replicas than are required may ask for too many, so it is kept short. */
@@ -37,7 +42,15 @@ const EXTRA_WAIT_MS = 100
 
 const ROLE = ['role']
 
+/** For this long, the ROLE that has ended one round also serves as the start of the next. */
+const ROLE_REUSE_MS = 100
+
+/** A round that takes longer may well time out next time, and is not slowed much by a second ROLE. */
+const QUICK_ROUND_MS = 1
+
 export const LEASE_EXPIRED = 'the write lease has expired, so the master may have been replaced'
+
+const DEMOTED = 'the master has become a replica'
 
 const FAILOVER_POSSIBLE = 'the sentinels have not ruled out a failover to a replica that lacks the write'
 
@@ -74,6 +87,8 @@ export class ReplicaCounter {
   readonly #ownPermissions = new UserPermissions()
   /** Defined while the rounds fall short. */
   #catchUp: CatchUp | undefined
+  /** The end of the last round, if its WAIT has confirmed its writes. */
+  #lastRole: { readonly role: MasterRole; readonly at: number } | undefined
 
   constructor(client: CountingClient | undefined, clock: Clock) {
     this.#client = client
@@ -106,7 +121,7 @@ export class ReplicaCounter {
     const wanted = Math.max(least, (this.#shortAt.get(count) ?? 0) + 1)
     const ms = wanted > least ? Math.min(timeoutMs, EXTRA_WAIT_MS) : timeoutMs
     const wait = ['wait', `${wanted}`, `${ms}`]
-    const remember = (result: Count, waited: unknown): Count => {
+    const remember = (result: RoundResult, waited: unknown): RoundResult => {
       if (result.reached >= result.required) this.#shortAt.delete(count)
       else this.#shortAt.set(count, Number(waited))
       return result
@@ -123,18 +138,43 @@ export class ReplicaCounter {
     }
     if (!isIdentifying) return { commands: [wait], read: ([reply]) => unidentified(reply) }
     const sentAt = this.#clock.now()
+    // The offset before WAIT matters only if WAIT falls short, which is unlikely while the last one has not.
+    const recent = this.#lastRole && sentAt - this.#lastRole.at < ROLE_REUSE_MS ? this.#lastRole.role : undefined
     return {
-      commands: [ROLE, wait, ROLE],
-      read: ([first, waited, second]) => {
+      commands: recent ? [wait, ROLE] : [ROLE, wait, ROLE],
+      read: (replies) => {
+        const waited = replies.at(-2)
+        this.#lastRole = undefined
         if (waited instanceof Error) return waited
-        const error = first instanceof Error ? first : second
-        if (error instanceof Error) return this.#isRoleDenied(error) ? unidentified(waited) : error
-        const [before, after] = [parseMasterRole(first), parseMasterRole(second)]
-        if (!before || !after) return { required: least, reached: 0, reason: 'the master has become a replica' }
+        const error = replies.find((reply) => reply instanceof Error)
+        if (error) return this.#isRoleDenied(error) ? unidentified(waited) : error
+        const after = parseMasterRole(replies.at(-1))
+        const before =
+          recent && after
+            ? { offset: after.offset, replicas: recent.replicas, tools: recent.tools ?? 0 }
+            : parseMasterRole(replies[0])
+        if (!before || !after) return { required: least, reached: 0, reason: DEMOTED }
         onSample?.(after, sentAt)
         const covering = Math.min(offset, offsetOfWrites(before, Number(waited), after))
-        const result = remember(this.#countWithProgress(count, after.replicas, covering), waited)
-        return { ...result, offset: covering, at: (earlier) => this.#count(count, after.replicas, earlier) }
+        const result = this.#resultAt(count, after.replicas, covering, Number(waited) < wanted)
+        const isQuick = !result.isPremature && this.#clock.now() - sentAt < QUICK_ROUND_MS
+        if (isQuick && result.reached >= result.required) this.#lastRole = { role: after, at: sentAt }
+        return remember(result, waited)
+      },
+    }
+  }
+
+  /** A round that only looks at what the replicas have acknowledged. It needs {@link readsOffsets}. */
+  look(count: ReplicaCount, offset: number | undefined, onSample?: OnSample): Round {
+    const sentAt = this.#clock.now()
+    return {
+      commands: [ROLE],
+      read: ([reply]) => {
+        if (reply instanceof Error) return reply
+        const role = parseMasterRole(reply)
+        if (!role) return { required: replicasFor(count, this.#known), reached: 0, reason: DEMOTED }
+        onSample?.(role, sentAt)
+        return this.#resultAt(count, role.replicas, offset ?? role.offset, true)
       },
     }
   }
@@ -148,11 +188,19 @@ export class ReplicaCounter {
         if (reply instanceof Error) return reply
         const info = parseInfo(String(reply))
         const online = connectedReplicas(info).filter(({ isOnline }) => isOnline)
-        const at = (covering: number): Count => this.#count(count, online, covering)
-        const covering = offset ?? replicationIn(info).offset
-        return { ...this.#countWithProgress(count, online, covering), offset: covering, at }
+        return this.#resultAt(count, online, offset ?? replicationIn(info).offset, false)
       },
     }
+  }
+
+  #resultAt(
+    count: ReplicaCount,
+    connected: readonly ConnectedReplica[],
+    offset: number,
+    isPremature: boolean,
+  ): RoundResult {
+    const at = (earlier: number): Count => this.#count(count, connected, earlier)
+    return Object.assign({ offset, at, isPremature }, this.#countWithProgress(count, connected, offset))
   }
 
   #countWithProgress(count: ReplicaCount, connected: readonly ConnectedReplica[], offset: number): Count {

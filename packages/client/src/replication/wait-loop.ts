@@ -1,7 +1,7 @@
 import type { Clock } from '../base/clock.js'
-import type { Count, Round } from './replica-counter.js'
+import type { Count, Round, RoundResult } from './replica-counter.js'
 
-/** WAIT blocks its connection, so a longer wait is made of rounds that last this long. */
+/** WAIT blocks its connection, so a longer wait is made of rounds that last at most this long. */
 export const WAIT_SLICE_MS = 100
 
 /** In a long shortage, further tickets share the last mark. */
@@ -20,6 +20,11 @@ interface Mark {
   /** The replication offset that covers these tickets, so that a further round does not wait for later writes. */
   readonly offset: number | undefined
   readonly count: Count
+}
+
+/** How a round has ended. `error` is the server's. */
+export interface RoundEnd extends Pick<RoundResult, 'isPremature'> {
+  readonly error?: Error
 }
 
 const isReached = ({ reached, required }: Count): boolean => reached >= required
@@ -72,11 +77,15 @@ export class WaitLoop {
     this.#uncovered = this.confirmed + 1
   }
 
-  /** Makes the next round. Its `read` takes one reply for each command, and returns the server's error if there is one. */
+  /**
+   * Makes the next round. Its `read` takes one reply for each command. A premature
+   * count is a shortage only if `isOverdue` says so.
+   */
   next(
     makeRound: (offset: number | undefined) => Round,
     cover: Cover | undefined,
-  ): Pick<Round, 'commands'> & { read(replies: readonly unknown[]): Error | undefined } {
+    isOverdue: () => boolean = () => true,
+  ): Pick<Round, 'commands'> & { read(replies: readonly unknown[]): RoundEnd } {
     const [ticket, uncovered, last, since] = [this.issued, this.#uncovered, this.#marks.at(-1), this.#clock.now()]
     const round = makeRound(last?.ticket === ticket ? last.offset : undefined)
     const covers = cover && uncovered !== undefined ? [cover] : []
@@ -85,7 +94,7 @@ export class WaitLoop {
       commands: [...covers.map(({ command }) => command), ...round.commands],
       read: (replies) => {
         const isCovered = covers[0]?.read(replies[0]) ?? true
-        const result = round.read(replies.slice(covers.length))
+        const result = this.#withEarliestOffset(ticket, round.read(replies.slice(covers.length)))
         if (isCovered !== true)
           this.#uncovered = Math.min(Number(uncovered), this.#uncovered ?? Number.POSITIVE_INFINITY)
         // The cover of an earlier round can have failed since this one was sent.
@@ -96,18 +105,32 @@ export class WaitLoop {
         const count = isFailure
           ? { required: this.shortage?.required ?? 1, reached: 0, reason: outcome.message }
           : outcome
-        this.shortage = isReached(count) ? undefined : { ...count, since: this.shortage?.since ?? since }
-        return isFailure ? outcome : undefined
+        const isEarly = !isFailure && outcome.isPremature === true && !isOverdue()
+        this.shortage = isReached(count) || isEarly ? undefined : { ...count, since: this.shortage?.since ?? since }
+        return isFailure ? { error: outcome } : outcome
       },
     }
   }
 
+  /** A round that was sent behind another for the same ticket could not know that one's offset, and has measured a later one. */
+  #withEarliestOffset(ticket: number, result: RoundResult | Error): RoundResult | Error {
+    const { ticket: marked, offset } = this.#marks.at(-1) ?? {}
+    if (result instanceof Error || marked !== ticket || offset === undefined) return result
+    const { at, isPremature = false, isCatchingUp = false } = result
+    return at && offset < Number(result.offset) ? { ...at(offset), offset, at, isPremature, isCatchingUp } : result
+  }
+
   /** Earlier marks are counted again, because replicas that lag by more than a round never have the newest one. */
-  #record(ticket: number, result: Exclude<ReturnType<Round['read']>, Error>): void {
-    const earlier = this.#marks
-      .filter((mark) => mark.ticket < ticket)
-      .slice(0, MAX_MARKS - 1)
-      .map((mark) => ({ ...mark, count: mark.offset === undefined ? result : (result.at?.(mark.offset) ?? result) }))
+  #record(ticket: number, result: RoundResult): void {
+    const earlier: Mark[] = []
+    // Counting is needless once the newest mark is reached, or once no replica has an earlier one.
+    let isBeyond = isReached(result)
+    for (const mark of this.#marks) {
+      if (mark.ticket >= ticket || earlier.length === MAX_MARKS - 1) break
+      const count: Count = isBeyond || mark.offset === undefined ? result : (result.at?.(mark.offset) ?? result)
+      isBeyond ||= count.reached === 0
+      earlier.push({ ...mark, count })
+    }
     const marks = [...earlier, { ticket, offset: result.offset, count: result }]
     const vouched = this.#unvouched?.count.isVouchedFor?.() ? this.#unvouched : undefined
     const reached = marks.findLast(({ count }) => isReached(count)) ?? vouched

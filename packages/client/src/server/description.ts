@@ -15,6 +15,10 @@ export interface Abilities {
   readonly splitsReplies: boolean
   /** A script is subject to `min-replicas-to-write`, and can check a command's ACL permissions, from 7.0. */
   readonly hasStrictScripts: boolean
+  /** FLUSHDB and FLUSHALL block only their caller, except in a script or a transaction, from 7.4. */
+  readonly flushesInBackground: boolean
+  /** It may evict the scripts that EVAL has cached. That came with Redis 7.4, but Valkey can call itself Redis 7.2. */
+  readonly mayEvictScripts: boolean
   /** SSUBSCRIBE and SPUBLISH exist, from 7.0. */
   readonly hasShardChannels: boolean
   /** Whether CLIENT TRACKING covers the keys that a script reads, and not only those that it declares. */
@@ -62,6 +66,8 @@ export const abilitiesOf = (version: string | undefined): Abilities => {
     waitCoversAllWrites: isBefore('7.2'),
     splitsReplies: !isAtLeast('7.2'),
     hasStrictScripts: isAtLeast('7.0'),
+    flushesInBackground: isAtLeast('7.4'),
+    mayEvictScripts: !isBefore('7.2'),
     hasShardChannels: isAtLeast('7.0'),
     tracksReadsOfScripts: isAtLeast('7.2'),
     countsBlockedCallsAtEnd: isAtLeast('7.2'),

@@ -19,6 +19,7 @@ export type OptionalCommand =
   | 'command'
   | 'script|load'
   | 'llen'
+  | 'memory|usage'
   | 'xinfo|groups'
 
 /** The commands that one user has been denied. Each denial adds to the server's ACL LOG, so they are not sent again. */

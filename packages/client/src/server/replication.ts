@@ -88,16 +88,14 @@ export interface MasterRole {
 
 /** Takes strings, numbers or buffers. Returns `undefined` if the server is not a master. */
 export const parseMasterRole = (reply: unknown): MasterRole | undefined => {
-  const [role, offset, replicas] = Array.isArray(reply) ? reply : []
-  if (String(role) !== 'master' || !Array.isArray(replicas)) return undefined
-  const servers = replicas.filter(([, port]: unknown[]) => isServerPort(port))
-  return {
-    offset: Number(String(offset)),
-    ...(servers.length < replicas.length && { tools: replicas.length - servers.length }),
-    replicas: servers.map(([host, port, acknowledged]: unknown[]) => ({
-      address: { host: String(host), port: Number(String(port)) },
-      isOnline: true,
-      offset: Number(String(acknowledged)),
-    })),
+  if (!Array.isArray(reply) || String(reply[0]) !== 'master' || !Array.isArray(reply[2])) return undefined
+  const replicas: ConnectedReplica[] = []
+  for (const listed of reply[2] as unknown[][]) {
+    if (!isServerPort(listed[1])) continue
+    const address = { host: String(listed[0]), port: Number(String(listed[1])) }
+    replicas.push({ address, isOnline: true, offset: Number(String(listed[2])) })
   }
+  const offset = Number(String(reply[1]))
+  const tools = reply[2].length - replicas.length
+  return tools > 0 ? { offset, tools, replicas } : { offset, replicas }
 }

@@ -15,10 +15,20 @@ export interface MarkerProgress {
   readonly wasMissing?: boolean
 }
 
-/** Reads the score of the marker's member `done`. */
+/** The marker's member whose score is the position of the last write. Its name is replicated with every batch. */
+export const DONE = 'd'
+
+const MISSING_EXPONENT = 15
+
+/** The score of a marker that was missing after this position. It is a fraction, so that every later position exceeds it. */
+export const missingAfter = (position: number): string => `${position}e-${MISSING_EXPONENT}`
+
+/** Reads the score of {@link DONE}. */
 export const progressOf = (score: unknown, exactFrom: number): MarkerProgress | undefined => {
   const done = score === null ? Number.NaN : Number(String(score))
-  return Number.isNaN(done) ? undefined : { done: Math.abs(done), exactFrom, wasMissing: done < 0 }
+  if (Number.isNaN(done)) return undefined
+  const wasMissing = done > 0 && done < 1
+  return { done: wasMissing ? Math.round(done * 10 ** MISSING_EXPONENT) : done, exactFrom, wasMissing }
 }
 
 /** Where a write stands in relation to the marker. */
@@ -55,7 +65,7 @@ export const readMarker = (
   signal: AbortSignal,
 ): Promise<MarkerProgress | undefined> => {
   const limit = { clock: settings.clock, ms: watch.withLatency(settings.roleTimeoutMs), signal }
-  const commands = [...(database === 0 ? [] : [['SELECT', String(database)]]), ['ZSCORE', key, 'done']]
+  const commands = [...(database === 0 ? [] : [['SELECT', String(database)]]), ['ZSCORE', key, DONE]]
   return SideConnection.open(nodeEndpoint(master, settings), limit, async (connection, limited) => {
     const { replies } = await connection.send(commands, limited)
     connection.socket.destroy()

@@ -9,6 +9,7 @@ import { type Fields, numberIn, parseInfo } from '../../server/info.js'
 import { authCommand } from '../../server/side-connection.js'
 import { replicationLogin } from '../../switchover/preflight.js'
 import { askNode, clockAhead, isForbidden, nameOf, refusedOf } from '../cluster/ask.js'
+import type { MarkerAccess } from '../cluster/observation.js'
 import {
   answering,
   type Examined,
@@ -101,15 +102,16 @@ export const examineNode = async (
   const probing = lacksDataAccess(users?.get(String(user)))
     ? Promise.resolve(NO_ACCESS)
     : probe(address, entry, keyspace)
+  /** As the client does, this tries a name among the application's keys only if the user may use no other. */
+  const probeMarkers = async ({ marker, durable }: ResolvedOnce): Promise<MarkerAccess | undefined> => {
+    const probeUnder = (keyPrefix: string): Promise<MarkerAccess | undefined> =>
+      probeMarker(address, entry, prefixOfUser(keyPrefix + marker.prefix, entry.username), durable !== undefined)
+    const outside = await probeUnder('')
+    const inside = outside?.isKeyDenied && keyspace.keyPrefix ? await probeUnder(keyspace.keyPrefix) : undefined
+    return inside && !inside.isKeyDenied ? inside : outside
+  }
   const probingMarker = probing.then((access) =>
-    once && access && (access.mayRead || access.write.type !== 'denied')
-      ? probeMarker(
-          address,
-          entry,
-          prefixOfUser(keyspace.keyPrefix + once.marker.prefix, entry.username),
-          once.durable !== undefined,
-        )
-      : undefined,
+    once && access && (access.mayRead || access.write.type !== 'denied') ? probeMarkers(once) : undefined,
   )
   await sleep(clock, Math.max(0, BETWEEN_MS - (clock.now() - seenAt)))
   const [second, switchover = [], sentinel] = await Promise.all([

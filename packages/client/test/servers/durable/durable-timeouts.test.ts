@@ -22,10 +22,10 @@ const resume = async (): Promise<void> => {
   paused = []
 }
 
-/** The master has executed the write of this key. A read then returns once the write's first WAIT has fallen short. */
+/** The master has executed the write of this key, and the replicas are overdue. */
 const overdue = async (redis: Redis, key: string) => {
   await stage.until(`the write of ${key}`, () => stage.ask('EXISTS', key))
-  await redis.get('other')
+  await stage.overdue(redis)
 }
 
 beforeAll(async () => {

@@ -29,8 +29,7 @@ it('counts replicas, and tells an executed write from one that it has kept back'
   await cluster.pause(frozen)
   const first = result(all.incr('n'))
   await executed('n', '2')
-  // This read returns once the first WAIT has fallen short.
-  await all.get('other')
+  await stage.overdue(all)
   expect(await results([first, all.incr('n'), all.get('n')])).toEqual([
     'DURABILITY_NOT_REACHED unknown',
     'NOT_ENOUGH_REPLICAS not-executed',

@@ -186,7 +186,7 @@ it('blockingTimeout does not answer null for a pop that waits for replicas', asy
   expect([await popped, await redis.llen('list')]).toEqual([['list', 'a'], 0])
 })
 
-it.each(['exec', 'watch', 'multi', 'zscore', 'pexpire'])(
+it.each(['exec', 'watch', 'multi', 'zscore'])(
   'a user without %s gets MARKER_NOT_PERMITTED at connect',
   async (command) => {
     await stage.ask('ACL', 'SETUSER', 'app', 'reset', 'on', '>secret', '~*', '&*', '+@all', `-${command}`)
@@ -194,6 +194,11 @@ it.each(['exec', 'watch', 'multi', 'zscore', 'pexpire'])(
     expect(await soon(redis.connect())).toBe('MARKER_NOT_PERMITTED not-executed')
   },
 )
+
+it.each(['zadd', 'pexpire'])('a user without %s gets MARKER_NOT_PERMITTED for each write', async (command) => {
+  const redis = await stage.clientWithout([`-${command}`])
+  expect(await results([redis.incr('n'), redis.get('n')])).toEqual(['MARKER_NOT_PERMITTED not-executed', null])
+})
 
 it.each(['command', 'info'])('a user without %s gets the reply to a read after a lost connection', async (command) => {
   const redis = await stage.clientWithout([`-${command}`])

@@ -147,7 +147,7 @@ describe('after a lost connection', () => {
     const redis = await stage.client()
     await redis.incr('n')
     const [marker = ''] = await stage.markers()
-    const position = async () => Number(await stage.ask('ZSCORE', marker, 'done'))
+    const position = async () => Number(await stage.ask('ZSCORE', marker, 'd'))
     const before = await position()
     const answers = await loseAfterFailedBatch(() => [
       redis.incr('n'),
@@ -157,8 +157,8 @@ describe('after a lost connection', () => {
     ])
     expect(answers).toEqual([2, null, 'OK', [3, 7000]])
     await redis.incr('n')
-    // Each of the six commands and EXEC has taken one position. At another loss, a read with a new one would hide the writes.
-    expect(await position()).toBe(before + 7)
+    // Each of the six commands has taken one position. At another loss, a read with a new one would hide the writes.
+    expect(await position()).toBe(before + 6)
   })
 
   it('a write has run once in the selected database, under keyPrefix', async () => {
@@ -167,11 +167,7 @@ describe('after a lost connection', () => {
     await redis.set('other', 1)
     expect(await stage.loseReplies(() => result(redis.incr('n')))).toBe(1)
     expect(await stage.delayRequests(() => redis.incr('n'))).toBe(2)
-    expect((await redis.keys('*')).sort()).toEqual([
-      'app:n',
-      'app:other',
-      expect.stringMatching(/^app:switchmaster:once:/),
-    ])
+    expect((await redis.keys('*')).sort()).toEqual(['app:n', 'app:other'])
   })
 
   it('the database that an executed transaction has selected stays selected', async () => {
@@ -248,7 +244,7 @@ describe('after a lost connection', () => {
   it('the marker does not count the writes behind a script that was refused on its own', async () => {
     const redis = await stage.client()
     // Each call returns the position of the one before it.
-    const lua = "redis.call('INCR', KEYS[2]) return redis.call('ZSCORE', KEYS[1], 'done')"
+    const lua = "redis.call('INCR', KEYS[2]) return redis.call('ZSCORE', KEYS[1], 'd')"
     const [marker = ''] = await stage.markers()
     const call = () => redis.eval(lua, 2, marker, 'script')
     await call()

@@ -374,8 +374,9 @@ it.each([
   async (_, options, holdMs, expired) => {
     const redis = await stage.client({ ...options, failover: { maxHeldCommands: MAX_HELD }, natMap: undefined })
     const id = await redis.client('ID')
-    // ZINCRBY ends a batch, so the client decides on each one separately.
-    const increment = () => result(redis.zincrby('z', 1, 'n').then(Number))
+    // LINSERT ends a batch, so the client decides on each one separately.
+    await redis.rpush('list', 'pivot')
+    const increment = () => result(redis.linsert('list', 'AFTER', 'pivot', 'x').then((length) => length - 1))
     // Nothing is sent behind WAIT until it is unblocked.
     const old = results([redis.wait(9, 60_000), ...times(30, () => redis.incr('n')), increment()])
     await stage.until('WAIT to block', async () =>

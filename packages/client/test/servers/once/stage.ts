@@ -1,6 +1,8 @@
+import { setTimeout as sleep } from 'node:timers/promises'
 import { type Options, Redis } from '@switchmaster/client'
 import { until } from '../../../../e2e/src/base/wait.js'
 import { type LocalCluster, startLocal } from '../../../../e2e/src/index.js'
+import { WAIT_SLICE_MS } from '../../../src/replication/wait-loop.js'
 import { Relays } from '../relay.js'
 import { errorsOf, optionsFor, reached, within } from '../support.js'
 
@@ -32,7 +34,7 @@ export class Stage {
     this.relays = relays
   }
 
-  static async start(replicas: number, more: { downAfterMs?: number } = {}): Promise<Stage> {
+  static async start(replicas: number, more: { downAfterMs?: number; network?: 'proxied' } = {}): Promise<Stage> {
     const cluster = await startLocal({ replicas, sentinels: 3, ...more })
     return new Stage(cluster, await Relays.before(cluster))
   }
@@ -46,10 +48,26 @@ export class Stage {
   }
 
   async client(more: Options = {}): Promise<Redis> {
+    const redis = await this.newClient(more)
+    // The first write creates the marker. This one leaves no key, and also does that for a user who may not run it.
+    await redis.unlink('nothing').catch(() => {})
+    return redis
+  }
+
+  /** A client that has not written yet. */
+  async newClient(more: Options = {}): Promise<Redis> {
     const redis = this.adopt(new Redis(this.options(more)))
     await reached(redis, 'ready')
     await redis.ping()
     return redis
+  }
+
+  /** Returns once a client has given up on the replicas for a write that the master has executed. It does so by the time. */
+  async overdue(redis: Redis): Promise<void> {
+    await sleep(WAIT_SLICE_MS)
+    const before = await this.calls('wait')
+    await this.until('another round', async () => (await this.calls('wait')) > before + 1)
+    await redis.get('other')
   }
 
   adopt(redis: Redis): Redis {

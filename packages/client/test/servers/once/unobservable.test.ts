@@ -76,6 +76,8 @@ describe.each([
     return { redis, resume }
   }
 
+  const noticed = (redis) => (isDurable ? stage.overdue(redis) : redis.get('k'))
+
   it('a read passes the writes that it does not depend on', async () => {
     const { redis, resume } = await stalled()
     const waiting = [redis.incr('n'), redis.get('n')]
@@ -120,7 +122,7 @@ describe.each([
   it('no more than maxHeldCommands wait, and a pipeline waits whole or not at all', async () => {
     const { redis, resume } = await stalled()
     const first = redis.incr('first')
-    await redis.get('k')
+    await noticed(redis)
     const pipeline = piped(redis.pipeline(times(11, () => ['incr', 'piped'])))
     const writes = results(times(20, () => redis.incr('n')))
     expect(new Set(await pipeline)).toEqual(new Set(['HELD_TOO_MUCH not-executed']))
@@ -132,7 +134,7 @@ describe.each([
   it('transactions beyond the limits are rejected at once, and are not kept', async () => {
     const { redis, resume } = await stalled()
     const first = redis.incr('first')
-    await redis.get('k')
+    await noticed(redis)
     const held = times(3, () => piped(redis.multi().incr('n')))
     const rejected = await results(times(50, () => redis.multi().incr('n').exec()))
     expect(new Set(rejected)).toEqual(new Set(['HELD_TOO_MUCH not-executed']))
@@ -144,7 +146,7 @@ describe.each([
   it('a transaction or an administrative command that has timed out is not sent later', async () => {
     const { redis, resume } = await stalled({ commandTimeout: 600 })
     const first = result(redis.incr('first'))
-    await redis.get('k')
+    await noticed(redis)
     await results([first, redis.multi().incr('n').exec(), redis.config('SET', 'slowlog-max-len', '7')])
     await resume()
     await stage.until('a write to pass', async () => (await result(redis.set('k', 1))) === 'OK')

@@ -24,7 +24,7 @@ it.each([
   ['*', '', 'switchmaster:once:%2A/*'],
   ['%2A', '', 'switchmaster:once:%252A/*'],
   ['[a-z]?\\é', '', 'switchmaster:once:%5Ba-z%5D%3F%5C%C3%A9/*'],
-  ['ada@example.com', 'a* [b]:', 'a\\*?\\[b\\]:switchmaster:once:ada@example.com/*'],
+  ['ada@example.com', 'a* [b]:', 'switchmaster:once:ada@example.com/*'],
 ])(
   'the user %s with the keyPrefix "%s" is advised its own pattern, which suffices',
   async (name, keyPrefix, pattern) => {
@@ -45,7 +45,7 @@ it("a declared user can read neither another's marker nor its holding list", asy
   await stage.until('the pop', async () => /cmd=bl(move|pop)/.test(String(await stage.ask('CLIENT', 'LIST'))))
   await green.rpush('app:jobs', 'job')
   expect(await popped).toEqual(['app:jobs', 'job'])
-  const list = holdingListFor({ name: 'blpop', args: ['app:jobs', 10] }, { key: marker, ttlMs: 1 }).pop.args[0]
+  const list = holdingListFor({ name: 'blpop', args: ['app:jobs', 10] }, { longKey: marker, ttlMs: 1 }).pop.args[0]
   expect(await result(green.zrange(marker, 0, -1))).toMatch(/^NOPERM/)
   expect(await result(green.llen(String(list)))).toMatch(/^NOPERM/)
 })

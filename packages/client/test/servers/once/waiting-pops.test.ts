@@ -249,8 +249,8 @@ it.each(['bzpopmin k 0.1', 'xreadgroup GROUP g c BLOCK 100 STREAMS k >'])(
     relay.deafenAfter(/last-delivered-id\r\n\$3\r\n0-0\r\n(?:.*?lag\r\n:0\r\n)?/s)
     const answer = result(redis.call(...(line.split(' ') as [string])))
     const [marker = ''] = await stage.markers()
-    // INCR has the first position, and the attempt that has found nothing the second.
-    await stage.until('the timeout', async () => Number(await stage.ask('ZSCORE', marker, 'done')) > 2)
+    // Two writes have the first positions, and the attempt that has found nothing the third.
+    await stage.until('the timeout', async () => Number(await stage.ask('ZSCORE', marker, 'd')) > 3)
     const delay = relay.delay()
     relay.deafenAt(/^$/)
     relay.hear()

@@ -59,7 +59,7 @@ it('doctor reports the job of a worker that has died during a pop, and the runbo
   const waitingId = async () => /^id=(\d+) .*cmd=blmove/m.exec(String(await admin.client('LIST')))?.[1]
   const id = await until(waitingId, { timeoutMs: 10_000, what: 'the pop to wait' })
   await admin.pipeline().rpush('shop:jobs', 'first', 'second').call('CLIENT', 'PAUSE', 60_000, 'WRITE').exec()
-  const [list = ''] = await admin.keys('shop:switchmaster:once:default/*:*')
+  const [list = ''] = await admin.keys('switchmaster:once:default/*:*')
   expect(await doctorAs('examiner')).toEqual({
     stranded: [],
     gap: expect.stringContaining(`${list} in database 3 may`),

@@ -3,7 +3,7 @@ import { ownCommand } from '../../../src/ioredis/command.js'
 import { Backlog } from '../../../src/once/backlog.js'
 import { gather } from '../../../src/once/batching.js'
 import { Entry } from '../../../src/once/entry.js'
-import { namesWrite, onlyReads, publishes, scriptOf } from '../../../src/once/scripts.js'
+import { FREQUENT_USES, namesWrite, onlyReads, publishes, scriptOf } from '../../../src/once/scripts.js'
 
 const READS = ['get', 'hgetall', 'time']
 
@@ -21,7 +21,8 @@ const SCRIPTS = {
   pushes: "return redis.call('rpush', KEYS[1], 1)",
 }
 
-const scriptIn = ({ command }: Entry) => (command.name === 'eval' ? scriptOf(SCRIPTS[command.args[0]]) : undefined)
+const scriptIn = ({ command }: Entry) =>
+  command.name === 'eval' ? Object.assign(scriptOf(SCRIPTS[command.args[0]]), { uses: FREQUENT_USES }) : undefined
 
 it.each([
   ['eval counts 1 a, eval counts 1 b, eval counts 1 b c', 2],
@@ -32,7 +33,10 @@ it.each([
   ['incr a, expire a 1, get a, set b 1 EX 1, sadd c 1', 5],
   ['hgetall h, del h, set a 1 EX 1', 2],
   ['incr a, rpush q x, rpush q y', 2],
-  ['zadd z 1 a, incr a', 1],
+  ['zadd z 1 a, incr a, zadd y 1 a, zadd z 1 b', 3],
+  ['zadd z 1 a, expire z 1', 1],
+  ['zadd z 1 a, del a z', 1],
+  ['zadd z 1 a, zunionstore y 1 z', 1],
   ['del a, set a 1, set b 1 PX 1', 2],
   ['del s, xgroup CREATE s g 0 MKSTREAM', 1],
   ['incr a, eval counts 0', 1],
@@ -44,6 +48,16 @@ it.each([
 it('the rest of a run of identical pushes is one batch', () => {
   const entries = entriesOf('rpush q a, rpush q b, rpush q c, lpush q d')
   expect(entries.slice(0, 2).map((entry) => gather(entry, () => true, scriptIn).length)).toEqual([1, 2])
+})
+
+it('the additions to a sorted set share a batch once an earlier one has served its waiting client', () => {
+  const entries = entriesOf('zadd z 1 a, zadd z 1 b, zincrby z 1 a, zadd y 1 a, zadd y 1 b')
+  expect(entries.slice(0, 2).map((entry) => gather(entry, () => true, scriptIn).length)).toEqual([1, 3])
+})
+
+it('nothing else uses that set in the same batch, because further clients may be waiting', () => {
+  const [, second] = entriesOf('zadd z 1 a, zadd z 1 b, zadd z 1 c, zrem z c')
+  expect(gather(second as Entry, () => true, scriptIn)).toHaveLength(2)
 })
 
 const table = {

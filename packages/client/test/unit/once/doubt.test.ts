@@ -3,8 +3,8 @@ import { ownCommand } from '../../../src/ioredis/command.js'
 import { doubtOf, judge } from '../../../src/once/doubt.js'
 import { type Doubt, Entry, type Kind } from '../../../src/once/entry.js'
 import { readProgress } from '../../../src/once/marker.js'
-
 import { parseReplication } from '../../../src/server/replication.js'
+import { missingAfter } from '../../../src/writes/marker-evidence.js'
 
 const entryOf = (line: string, kind: Kind = 'write') => {
   const [name = '', ...args] = line.split(' ')
@@ -15,9 +15,12 @@ const SUCCESSOR = parseReplication('role:master\nmaster_replid2:a\nsecond_repl_o
 
 const KEPT = { reply: { value: 7, isFinal: false } }
 
+/** In these tables, a negative number stands for a marker that was missing after that position. */
+const scoreFor = (score: number | null) => (score !== null && score < 0 ? missingAfter(-score) : score)
+
 /** The verdict on a command at position 5 that was sent to history `a`, by a marker with this score on `history`. */
 const verdict = (entry: Entry, score: number | null, doubt: Partial<Doubt> = {}, history = 'b') => {
-  const found = judge(entry, { ...doubtOf(entry, undefined, 'a'), ...doubt }, readProgress(score), {
+  const found = judge(entry, { ...doubtOf(entry, undefined, 'a'), ...doubt }, readProgress(scoreFor(score)), {
     ...SUCCESSOR,
     history,
   })

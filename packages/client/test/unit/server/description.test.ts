@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { abilitiesOf, describeServer, versionInHello } from '../../../src/server/description.js'
 
 const address = { host: 'redis', port: 6379 }
-const RECENT = ['pausesWrites', 'mayHaveFieldExpiry']
+const RECENT = ['pausesWrites', 'mayHaveFieldExpiry', 'mayEvictScripts']
 const BEFORE_7_2 = ['waitCoversAllWrites', 'splitsReplies', 'childHoldsConnections']
 const SINCE_7_0 = ['hasStrictScripts', 'hasShardChannels', 'sharesBacklog']
 
@@ -12,8 +12,8 @@ it.each([
   ['7.0.9', ['pausesWrites', ...BEFORE_7_2, ...SINCE_7_0]],
   ['7.2', [...RECENT, ...SINCE_7_0, 'tracksReadsOfScripts', 'countsBlockedCallsAtEnd']],
   ['7.2.4', [...RECENT, ...SINCE_7_0, 'tracksReadsOfScripts', 'countsBlockedCallsAtEnd']],
-  ['7.10.0', [...RECENT, ...SINCE_7_0, 'tracksReadsOfScripts', 'countsBlockedCallsAtEnd']],
-  ['10.0.0', [...RECENT, ...SINCE_7_0, 'tracksReadsOfScripts', 'countsBlockedCallsAtEnd']],
+  ['7.10.0', [...RECENT, 'flushesInBackground', ...SINCE_7_0, 'tracksReadsOfScripts', 'countsBlockedCallsAtEnd']],
+  ['10.0.0', [...RECENT, 'flushesInBackground', ...SINCE_7_0, 'tracksReadsOfScripts', 'countsBlockedCallsAtEnd']],
   [undefined, [...RECENT, 'splitsReplies', 'sharesBacklog']],
   ['', [...RECENT, 'splitsReplies', 'sharesBacklog']],
   ['unstable', [...RECENT, 'splitsReplies', 'sharesBacklog']],

@@ -96,7 +96,7 @@ export const FAULTS: readonly Fault[] = [
     mode: 'faults',
     through: 'cut',
     found: /^ {2}at +reply.* of (consumer|bystander)\d+\..*\n {2}client +(?!.*error)/m,
-    changes: [{ file: 'once/batching.js', replace: " || before === 'wakes')", by: ')' }],
+    changes: [{ file: 'once/batching.js', replace: "undefined || batching === 'wakes')", by: 'undefined)' }],
   },
   {
     name: 'a script counts as executed although the server answered NOSCRIPT',
@@ -106,7 +106,7 @@ export const FAULTS: readonly Fault[] = [
     changes: [
       {
         file: 'once/recorder.js',
-        replace: "wire.request('', 1, (replies) => done(this.#read(parts, replies, link)));",
+        replace: "wire.request('', 1, (replies) => done(this.#read(parts, replies, link, isText)), asText);",
         by: 'wire.request(marker.trailer(position), 3, ([reply]) => done(this.#read(parts, [reply], link)));',
       },
     ],

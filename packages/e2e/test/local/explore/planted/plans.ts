@@ -149,7 +149,7 @@ export const PLANNED_DEFECTS: readonly PlannedDefect[] = [
   {
     name: 'an exactly-once client never finds its marker',
     found: /^uncertain: /,
-    changes: [{ file: 'once/marker.js', replace: 'score === null ?', by: 'true ?' }],
+    changes: [{ file: 'once/marker.js', replace: 'progressOf)(score, 0)', by: 'progressOf)(null, 0)' }],
     plan: LOST_REPLIES,
   },
   {

@@ -11,7 +11,7 @@ export const DEFECTS: ReadonlyArray<Pick<Defect, 'name' | 'changes'> & { readonl
   {
     name: 'a plan counts one command too few',
     breaks: ['own result', 'true outcome'],
-    changes: [{ file: 'once/recorder.js', replace: 'calls.length},', by: 'Math.min(calls.length, 2)},' }],
+    changes: [{ file: 'once/plan.js', replace: 'calls.length},', by: 'Math.min(calls.length, 2)},' }],
   },
   {
     name: 'the channel goes on after QUIT',
@@ -41,8 +41,8 @@ export const DEFECTS: ReadonlyArray<Pick<Defect, 'name' | 'changes'> & { readonl
     changes: [
       {
         file: 'once/channel.js',
-        replace: 'redis.deliver(reply)',
-        by: 'void [redis.deliver(reply), command.resolve(reply)]',
+        replace: 'withoutMarkers(command, reply) : reply)',
+        by: 'withoutMarkers(command, reply) : reply), command.resolve(reply)',
       },
     ],
   },
