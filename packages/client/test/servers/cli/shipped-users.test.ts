@@ -41,9 +41,13 @@ it.each([
 })
 
 it("doctor advises only the user's own markers", async () => {
-  const findings = await findingsOf({ ...as('billing', 'shop'), SWITCHMASTER_KEY_PREFIX: 'other:' })
-  const denied = findings.find(({ code }) => code === 'marker-denied')
-  expect(denied?.command).toContain('~other:switchmaster:once:billing/*')
+  const deniedWith = async (env: object) =>
+    (await findingsOf({ ...as('billing', 'shop'), ...env })).find(({ code }) => code === 'marker-denied')
+  expect((await deniedWith({ SWITCHMASTER_MARKER_PREFIX: 'other:' }))?.command).toContain('~other:billing/*')
+  expect(await deniedWith({ SWITCHMASTER_KEY_PREFIX: 'other:' })).toBeUndefined()
+  expect(
+    await deniedWith({ SWITCHMASTER_KEY_PREFIX: 'billing:', SWITCHMASTER_MARKER_PREFIX: 'other:' }),
+  ).toBeUndefined()
 })
 
 it('doctor accepts the shipped users, and finds a replica on which program has another password', async () => {
