@@ -25,11 +25,15 @@ type Description = Pick<Sighting, 'address' | 'persistence'> & {
 
 const MOST_SIGHTINGS = 128
 
+const MOST_NAMED = 8
+
 /** The recent states of a master's data nodes. They show how the replication histories descend from each other. */
 export class Sightings {
-  /** The latest node that was seen as a master both before and after a restart, and when it was seen again. */
+  /** The latest node that was a master both before and after a restart, and when this process found that out. */
   restartedMaster: { readonly address: Address; readonly at: number } | undefined
   readonly #byState = new Map<string, Sighting>()
+  /** The run IDs that the sentinels have given for their master, which this process may never have met. */
+  readonly #named = new Map<string, Address>()
   readonly #clock: Clock
 
   constructor(clock: Clock) {
@@ -47,11 +51,28 @@ export class Sightings {
     const state = `${runId} ${replication.role} ${replication.history}`
     if (this.#byState.get(state)?.persistence) return
     const sighting = { address, runId, replication, persistence }
-    const previous = this.all.findLast((each) => sameAddress(each.address, address))
-    if (previous?.replication.role === 'master' && replication.role === 'master' && previous.runId !== runId)
-      this.restartedMaster = { address, at: this.#clock.now() }
+    const previous = this.#latestAt(address)
+    const hasRestarted = previous
+      ? previous.replication.role === 'master' && previous.runId !== runId
+      : [...this.#named].some(([named, at]) => named !== runId && sameAddress(at, address))
+    if (hasRestarted && replication.role === 'master') this.restartedMaster = { address, at: this.#clock.now() }
     this.#byState.set(state, sighting)
     const [oldest = state] = this.#byState.keys()
     if (this.#byState.size > MOST_SIGHTINGS) this.#byState.delete(oldest)
+  }
+
+  /** A sentinel knows its master by this run ID. It keeps that of an ended process until it has reached the next. */
+  named(address: Address, runId: string): void {
+    if (this.#named.has(runId)) return
+    this.#named.set(runId, address)
+    const [oldest = runId] = this.#named.keys()
+    if (this.#named.size > MOST_NAMED) this.#named.delete(oldest)
+    const latest = this.#latestAt(address)
+    if (latest?.replication.role === 'master' && !this.all.some((each) => each.runId === runId))
+      this.restartedMaster = { address, at: this.#clock.now() }
+  }
+
+  #latestAt(address: Address): Sighting | undefined {
+    return this.all.findLast((each) => sameAddress(each.address, address))
   }
 }

@@ -49,6 +49,7 @@ export class MasterFacts {
   heard({ claim, downAfterMs, masterRunId, masterForMs }: MasterAnswer, now: number): void {
     this.#downAfterMs = downAfterMs
     this.#runId = masterRunId
+    if (masterRunId) this.sightings.named(claim.address, masterRunId)
     const since = masterForMs === undefined ? Infinity : now - masterForMs
     this.#tenure = { claim, since: Math.min(since, this.masterSince(claim)) }
   }
