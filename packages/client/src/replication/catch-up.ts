@@ -7,6 +7,9 @@ const REPORT_MS = 1500
 /** Its offset moves only when it has a whole command, so it gets the time that a link of 1 MB/s would take. */
 const BYTES_PER_MS = 1000
 
+/** Fewer bytes than this cannot explain why a replica is silent. */
+const LEAST_LAG_BYTES = 65_536
+
 /** What is known of the replicas that lack a write. */
 export interface CatchUp {
   readonly offsets: ReadonlyMap<string, number>
@@ -25,5 +28,7 @@ export const catchUpAfter = (
   if (offsets.size === 0) return { offsets, until: now }
   const hasAdvanced = [...offsets].some(([replica, at]) => at > (before?.offsets.get(replica) ?? at))
   if (before && !hasAdvanced) return { offsets, until: before.until }
-  return { offsets, until: now + REPORT_MS + (offset - Math.max(...offsets.values())) / BYTES_PER_MS }
+  const lagBytes = offset - Math.max(...offsets.values())
+  if (!hasAdvanced && lagBytes < LEAST_LAG_BYTES) return { offsets, until: now }
+  return { offsets, until: now + REPORT_MS + lagBytes / BYTES_PER_MS }
 }
