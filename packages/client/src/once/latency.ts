@@ -33,6 +33,9 @@ export class Latency {
   readonly #recentMs: number[] = []
   /** The shortest of the recent times. The others include queueing, and the delays of this client's own rounds. */
   #usualMs = 0
+  /** The part of that which is the round trip to the master. */
+  #masterMs = 0
+  #lastMasterMs = Number.POSITIVE_INFINITY
 
   /** The least time between two WAITs for new writes. It leaves the connection free while distant replicas answer. */
   get spacingMs(): number {
@@ -40,7 +43,7 @@ export class Latency {
   }
 
   get #isDistant(): boolean {
-    return this.#usualMs > NEAR_MS
+    return this.#usualMs - this.#masterMs > NEAR_MS
   }
 
   asked(ticket: number, now: number): void {
@@ -59,14 +62,20 @@ export class Latency {
     this.#usualMs = Math.min(...this.#recentMs)
   }
 
+  /** A round without WAIT has taken this long. */
+  looked(ms: number): void {
+    this.#masterMs = Math.min(ms, this.#lastMasterMs, this.#usualMs)
+    this.#lastMasterMs = ms
+  }
+
   /** Whether the replicas are distant, or have not answered as near ones would. */
   isSlow(now: number): boolean {
-    return this.#isDistant || this.#waitedMs(now) > NEAR_MS
+    return this.#isDistant || this.#waitedMs(now) - this.#masterMs > NEAR_MS
   }
 
   /** Whether the oldest question may have its answer by now. It is a step early, so that the usual time can also fall. */
   isExpected(now: number): boolean {
-    return this.#waitedMs(now) >= (1 - STEP) * this.#usualMs
+    return this.#waitedMs(now) >= (1 - STEP) * (this.#usualMs - this.#masterMs)
   }
 
   /** The time after which an answer is late. */

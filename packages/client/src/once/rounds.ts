@@ -219,6 +219,7 @@ export class Rounds extends WaitLoop {
       : asks
         ? this.next((offset) => durable.round(ms, offset), this.#cover, isOverdue)
         : this.next((offset) => durable.look(offset), undefined, isOverdue)
+    const isLoneLook = !asks && this.#outstanding.length === 0
     this.owed += commands.length
     this.#outstanding.push({ ticket, blocks: asks, isEarly: false })
     this.#sentAt = now
@@ -238,6 +239,7 @@ export class Rounds extends WaitLoop {
         if (this.confirmed > confirmed) this.#hasRenewed = false
         this.#needsMore = this.confirmed < ticket && !isPremature
         latency.confirmed(this.confirmed, clock.now())
+        if (isLoneLook) latency.looked(clock.now() - now)
         this.#afterRound?.()
         if (error && obstacleOf(error) === 'moved') {
           this.shortage = shortage

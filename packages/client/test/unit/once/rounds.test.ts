@@ -148,6 +148,19 @@ it('asks distant replicas briefly, and looks for their answer only when that is 
   expect([after(4, [57, 20]), rounds.confirmed]).toEqual([['role'], ticket])
 })
 
+it('does not take replicas for distant because the master is', () => {
+  const { rounds, requests, after, measure, pass } = setUp()
+  measure(12)
+  rounds.issue()
+  expect(after(0, [20, 10])).toEqual(['wait', '1'])
+  pass(11)
+  rounds.maintain(true)
+  pass(10)
+  requests.shift()?.done([[57, 20]])
+  rounds.issue()
+  expect(after(0, [60, 60])).toEqual(['wait', '4'])
+})
+
 it('reminds late replicas with a write and then with WAIT, and counts them as missing after 100 ms', () => {
   const { rounds, after, measure } = setUp()
   measure(2)
