@@ -10,7 +10,7 @@ export const DEFECTS: ReadonlyArray<Pick<Defect, 'name' | 'changes'> & { readonl
   },
   {
     name: 'a plan counts one command too few',
-    breaks: ['own result', 'true outcome'],
+    breaks: ['own result', 'true outcome', 'executed once'],
     changes: [{ file: 'once/plan.js', replace: 'calls.length},', by: 'Math.min(calls.length, 2)},' }],
   },
   {
