@@ -78,6 +78,7 @@ export const judge = (
   doubt: Doubt,
   progress: Progress,
   server: ReplicationInfo | undefined,
+  runId?: string,
 ): Verdict => {
   const isSame = isSameHistory(doubt, server?.history)
   const kept: Verdict | undefined = doubt.reply && { type: 'reply', value: doubt.reply.value }
@@ -110,7 +111,10 @@ export const judge = (
   if (kept && (isSame || hasInherited(server, { history: doubt.history, offset: doubt.unbatched?.offset }))) return kept
   if (kind === 'blocking' && !kept) {
     // A replica gets a pop and the marker's update in one write, whereas the master itself can have stopped between them.
-    if (doubt.unbatched && (isSame || doubt.history === undefined)) return { type: 'unknown', because: 'waiting-pop' }
+    // It can also have taken a new replication ID since the pop's connection was opened.
+    const isSameProcess = runId !== undefined && runId === doubt.unbatched?.pop?.runId
+    if (doubt.unbatched && (isSame || isSameProcess || doubt.history === undefined))
+      return { type: 'unknown', because: 'waiting-pop' }
     if (!isUnknown || doubt.mayOutliveMarker) return SEND
   }
   if (isUnknown) return { type: 'unknown', because: 'marker-missing' }

@@ -81,6 +81,8 @@ export class PopEvidence {
   isUnserved = false
   /** The replication ID of the master on which it has waited. No other node knows anything about it. */
   readonly history: string | undefined
+  /** The process in which the pop has waited. */
+  readonly runId: string | undefined
   readonly #name: string
   readonly #position: number
   readonly #indicator: Indicator
@@ -93,6 +95,7 @@ export class PopEvidence {
     permissions: UserPermissions,
   ) {
     this.history = server?.replication?.history
+    this.runId = server?.runId
     this.#name = specOf(command).name
     this.#position = position
     this.#indicator = indicatorFor(command, server)

@@ -590,7 +590,8 @@ export class Sender {
     const doubt = entry.earlier as Doubt
     // A marker that has a new name is not missing because it has expired.
     const mayOutliveMarker = doubt.mayOutliveMarker === true && doubt.position > marker.renamedAt
-    let verdict = judge(entry, { ...doubt, mayOutliveMarker }, link.progress, this.server)
+    const runId = serverOf(this.#parts.redis.socket)?.runId
+    let verdict = judge(entry, { ...doubt, mayOutliveMarker }, link.progress, this.server, runId)
     if (this.#parts.retriesPops && !command.isSettled && mayBeUnserved(entry, doubt, verdict)) {
       reportPop(this.#parts, command)
       verdict = { type: 'repeat' }

@@ -27,6 +27,14 @@ const verdict = (entry: Entry, score: number | null, doubt: Partial<Doubt> = {},
   return found.type === 'reply' ? String(found.value) : found.type
 }
 
+it('a pop that has waited is uncertain on the same process, even under a new replication ID', () => {
+  const pop = entryOf('blpop a b 0', 'blocking')
+  const unbatched = { markedBefore: 4, offset: undefined, isMarked: false, pop: { runId: 'first' } }
+  const doubt = { ...doubtOf(pop, undefined, 'a'), unbatched } as Doubt
+  const on = (runId: string) => judge(pop, doubt, readProgress(4), { ...SUCCESSOR, history: 'b' }, runId).type
+  expect([on('first'), on('second')]).toEqual(['unknown', 'send'])
+})
+
 describe('a write in doubt', () => {
   it.each([
     [4, 'send'],
