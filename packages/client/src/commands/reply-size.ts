@@ -10,7 +10,7 @@ export const mayReturnMuch = (call: Call): boolean => {
   const { name, returnsMuch, scans } = specOf(call)
   if (!returnsMuch) return false
   if (name.endsWith('randmember') || name === 'hrandfield') return !isFew(Number(call.args[1] ?? 1))
-  if (call.args.length <= 1 || name === 'mget') return !scans
+  if (call.args.length <= 1 || name === 'mget' || name === 'getset') return !scans
   const words = call.args.map((arg) => String(arg).toLowerCase())
   if (name === 'sort' && words.includes('store', 1)) return false
   const [limit, count] = [words.indexOf('limit', 1), words.indexOf('count', name === 'xread' ? 0 : 1)]

@@ -1,15 +1,18 @@
 import { specOf } from '../commands/spec.js'
 import type { Sendable } from '../ioredis/command.js'
-import { membersOf } from '../session/transactions.js'
+import { membersOf, queuedIn, transactionOf } from '../session/transactions.js'
 import { DONE } from '../writes/marker-evidence.js'
 import { type Entry, isExec } from './entry.js'
 import { encode, isError, type Marker } from './marker.js'
 import { markerNames } from './names.js'
 import type { Wire } from './wire.js'
 
-/** The commands whose replies make up the reply to a command. WATCH and MULTI have none inside a transaction. */
-const partsOf = (command: Sendable): readonly Sendable[] =>
-  isExec(command) ? membersOf(command).filter((each) => (specOf(each).control ?? 'unwatch') === 'unwatch') : [command]
+/** The commands whose replies make up the reply to a command. */
+const partsOf = (command: Sendable): readonly Sendable[] => {
+  if (!isExec(command)) return [command]
+  const transaction = transactionOf(command)
+  return transaction ? queuedIn(transaction) : []
+}
 
 /** Whether the reply to a command, or to the transaction that it ends, can show a marker. */
 export const listsKeys = (command: Sendable): boolean => {

@@ -106,10 +106,6 @@ export class Marker {
     return this.#hasKeyPrefix
   }
 
-  get position(): number {
-    return this.#position
-  }
-
   get isOwn(): boolean {
     return this.#owner === this.user
   }

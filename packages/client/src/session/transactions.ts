@@ -60,6 +60,10 @@ export const transactionOf = (command: Tagged): Transaction | undefined => comma
 /** The commands between MULTI and this EXEC. */
 export const membersOf = (exec: Sendable): Sendable[] => transactionOf(exec)?.commands.slice(1, -1) ?? []
 
+/** WATCH and MULTI are refused inside a transaction without aborting it, and have no element in EXEC's reply. */
+export const queuedIn = ({ commands }: Transaction): Sendable[] =>
+  commands.filter((command) => (specOf(command).control ?? 'unwatch') === 'unwatch')
+
 export const setMembership = (command: Tagged, membership: Membership | undefined): Sendable => {
   command.membership = membership
   return command

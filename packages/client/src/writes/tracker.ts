@@ -15,17 +15,13 @@ import { serverOf } from '../server/description.js'
 import type { MasterRole } from '../server/replication.js'
 import { hasParent, type Sighting } from '../server/sightings.js'
 import { databaseOf } from '../session/session.js'
-import { type Transaction, transactionOf } from '../session/transactions.js'
+import { queuedIn, transactionOf } from '../session/transactions.js'
 import { changeOf, UNKNOWN_REPLY } from './change.js'
 import { Floor } from './floor.js'
 import type { MarkerEvidence } from './marker-evidence.js'
 import { WriteRecord } from './record.js'
 import { SlowScripts } from './slow-scripts.js'
 import { TrailingRole } from './trailing-role.js'
-
-/** WATCH and MULTI are refused inside a transaction without aborting it, and have no element in EXEC's reply. */
-const queuedIn = ({ commands }: Transaction): Sendable[] =>
-  commands.filter((command) => (specOf(command).control ?? 'unwatch') === 'unwatch')
 
 /** A command whose reply was withheld has the time by which its last reply had arrived. */
 type Withheld = Sendable & { repliedBy?: number }
