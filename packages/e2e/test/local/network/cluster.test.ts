@@ -138,18 +138,18 @@ describe('a cluster on a network that can be cut', () => {
     expect(await client.write('an id')).toBe(`${secure.master.host}:${secure.master.port}`)
     await client.close()
   })
+})
 
-  test('leaves no listener and no connection behind', async () => {
-    const sockets = () => process.getActiveResourcesInfo().filter((name) => /^TCP/.test(name)).length
-    const before = sockets()
-    const other = await startLocal({ network: 'proxied', replicas: 1, sentinels: 1 })
-    const there = await other.place('A')
-    await other.isolate(there, { direction: 'in' })
-    await other.delay(there, other.nodes, 10_000)
-    await other.close()
-    await until(() => sockets() <= before || undefined, { timeoutMs: 5_000, what: 'the sockets to go' })
-    await expect(other.place('A')).rejects.toMatchObject({ code: 'CLOSED' })
-  })
+// No other cluster may run beside this one, because its servers open and close connections as they see fit.
+test('a cluster on a network that can be cut leaves no listener and no connection behind', async () => {
+  const other = await startLocal({ network: 'proxied', replicas: 1, sentinels: 1 })
+  const there = await other.place('A')
+  await other.isolate(there, { direction: 'in' })
+  await other.delay(there, other.nodes, 10_000)
+  await other.close()
+  const hasSockets = () => process.getActiveResourcesInfo().some((name) => /^TCP/.test(name))
+  await until(() => !hasSockets() || undefined, { timeoutMs: 5_000, what: 'the sockets to go' })
+  await expect(other.place('A')).rejects.toMatchObject({ code: 'CLOSED' })
 })
 
 test('a cluster without such a network says what it takes to cut it', async () => {

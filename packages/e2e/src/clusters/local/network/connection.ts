@@ -1,7 +1,7 @@
 import { connect, type Socket } from 'node:net'
 import type { Address } from '../config.js'
 import { type Admission, admission, type NetworkFault, passage } from './faults.js'
-import { Lane } from './lane.js'
+import { breakOff, Lane } from './lane.js'
 
 /** Who wants to speak with whom. */
 export interface Route {
@@ -52,8 +52,8 @@ export class Connection {
   reset(): void {
     const state = this.#state
     this.#state = { type: 'closed' }
-    this.#socket.resetAndDestroy()
-    if (state.type === 'open') state.upstream.resetAndDestroy()
+    breakOff(this.#socket)
+    if (state.type === 'open') breakOff(state.upstream)
     this.#closed()
   }
 
@@ -62,7 +62,7 @@ export class Connection {
     const state = this.#state
     if (state.type !== 'open') return
     for (const lane of state.lanes) lane.discard()
-    state.upstream.resetAndDestroy()
+    breakOff(state.upstream)
     this.#socket.on('end', this.#giveUp)
   }
 

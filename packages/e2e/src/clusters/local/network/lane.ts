@@ -10,6 +10,12 @@ const WINDOW = 1 << 20
 
 const randomDelay = (ms: number, jitterMs: number): number => Math.max(0, ms + (2 * Math.random() - 1) * jitterMs)
 
+/** Node.js cannot reset a socket while it is sending its end, and would leave that socket open for good. */
+export function breakOff(socket: Socket): void {
+  if (socket.writableEnded && !socket.writableFinished) socket.destroy()
+  else socket.resetAndDestroy()
+}
+
 /**
  * One direction of a connection: bytes, the end, a reset, in order. What may not pass stays unread in the sender's own
  * socket, so that the sender sees what TCP would show it: success, until the buffers are full.
@@ -103,7 +109,7 @@ export class Lane {
         this.#target.end()
         break
       case 'reset':
-        this.#target.resetAndDestroy()
+        breakOff(this.#target)
         break
       default:
         item satisfies never
