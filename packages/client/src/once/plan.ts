@@ -42,8 +42,9 @@ export const formOf = (command: Call): (Call & { readonly isPerKey?: boolean }) 
 const isSyncFlush = ({ name, args }: Call): boolean =>
   /^flush(?:db|all)$/i.test(name) && (args.length === 0 || (args.length === 1 && /^sync$/i.test(String(args[0]))))
 
-const guardFor = ({ command, kind }: Entry): Call => ({
-  name: `${kind === 'read' ? MAX_READ_BYTES : MAX_RETURNED_BYTES}`,
+/** A write whose reply is not stored, such as SORT without STORE, gains as little from a script as a read does. */
+const guardFor = ({ command, kind, storage }: Entry): Call => ({
+  name: `${kind === 'read' || storage === 'nowhere' ? MAX_READ_BYTES : MAX_RETURNED_BYTES}`,
   args: namedKeys(command),
 })
 

@@ -206,6 +206,14 @@ describe('a large key is read outside Lua, and before the write that follows', (
   })
 })
 
+it('a large key is sorted outside Lua', async () => {
+  const redis = await stage.client()
+  await stage.ask('EVAL', "for i = 1, 30000 do redis.call('rpush', 'k', 'long enough a value' .. i) end", 0)
+  stage.relay.sent = ''
+  expect(await redis.sort('k', 'ALPHA')).toHaveLength(30_000)
+  expect(stage.relay.sent).toContain('*3\r\n$4\r\nsort\r\n')
+})
+
 it('small ranges of a large key stop only one batch', async () => {
   const redis = await stage.client({ durable: true })
   await stage.ask('EVAL', "for i = 1, 20000 do redis.call('zadd', 'z', i, 'member' .. i) end", 0)
