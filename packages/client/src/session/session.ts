@@ -69,6 +69,7 @@ export class Session implements Stage {
   #database: Database
   /** The database that the server has last confirmed, or else the configured one. */
   #confirmed: number
+  #hasSelectedWhileOpening = false
   #isRenamed = false
   #isAltered = false
   #isWatchedOnServer = false
@@ -161,6 +162,10 @@ export class Session implements Stage {
     this.shutdown.statusChanged(status)
     if (status === 'closing') this.#endedOnServer()
     if (status === 'end') this.transactions.reset()
+    if (status !== 'ready' || !this.#hasSelectedWhileOpening) return
+    // ioredis takes a SELECT that it has only queued for done, and would send the commands before it to the wrong database.
+    this.#hasSelectedWhileOpening = false
+    this.#redis.transmit(ownCommand('select', [this.#redis.database]))
   }
 
   /** Gives up a transaction of which a part is lost, and with it the SELECT commands that it has queued. */
@@ -273,6 +278,7 @@ export class Session implements Stage {
   #select(command: Sendable): void {
     const index = indexOf(command.args)
     const transaction = transactionOf(command)
+    this.#hasSelectedWhileOpening ||= this.#redis.status === 'connect'
     if (transaction === undefined) {
       // A SELECT that timed out, or lost its connection, still counts once ioredis has taken it over.
       const counts = (error: Error | undefined) => !error || (!isReplyError(error) && this.#redis.database === index)

@@ -46,6 +46,17 @@ const killConnection = async (redis: Redis): Promise<void> => {
 
 const ignore = () => {}
 
+it.each<[string, Options]>([
+  ['without a marker', { durable: false }],
+  ['with one', { durable: true }],
+])('SELECT during the handshake does not move an earlier command, %s', async (_, more) => {
+  await using redis = new Redis(optionsFor(cluster, more))
+  const first = redis.get('db')
+  await next(redis, 'connect')
+  const [, replies] = await Promise.all([redis.select(2), redis.multi().get('db').select(0).get('db').exec()])
+  expect([await first, replies?.map(([, reply]) => reply)]).toEqual(['0', ['2', 'OK', '0']])
+})
+
 it('a replica read runs in the database that was selected when it was issued', async () => {
   await using redis = await connected()
   const read = () => redis.from('replica').get('db')
