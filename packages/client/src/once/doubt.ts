@@ -5,7 +5,7 @@ import { refusalOf } from '../delivery/retry/refusal.js'
 import type { Sendable } from '../ioredis/command.js'
 import { definedScriptOf } from '../ioredis/scripts.js'
 import { hasInherited } from '../replication/lineage.js'
-import { isEval, loadsScript, type ScriptSources, sourceOf } from '../server/loaded-scripts.js'
+import { type LoadedScripts, loadsScript, sourceOf } from '../server/loaded-scripts.js'
 import type { ReplicationInfo } from '../server/replication.js'
 import { membersOf, transactionOf } from '../session/transactions.js'
 import { type Doubt, type Entry, isExec } from './entry.js'
@@ -170,15 +170,21 @@ const derivedReply = (command: Sendable): Verdict | undefined =>
 export const asksScriptCache = (command: Sendable): boolean =>
   specOf(command).name === 'script' ? !loadsScript(command) : isByHash(command)
 
-/** The commands of a sent entry whose scripts the next master needs, even if the entry is not sent again. */
-export const scriptLoadersOf = ({ command, hasReply, reply }: Entry, known: ScriptSources): Sendable[] => {
+/** The commands of a sent entry that may have reached the server's script cache. */
+const mayHaveRunIn = ({ command, hasReply, reply }: Entry): readonly Sendable[] => {
   const transaction = transactionOf(command)
   // The server caches the script of an EVAL that fails while it runs, too.
-  if (!transaction) return isEval(command) || (loadsScript(command) && !(reply instanceof Error)) ? [command] : []
+  if (!transaction) return reply instanceof Error && specOf(command).name === 'script' ? [] : [command]
   // A transaction with WATCH is not sent again, so without a reply its scripts may never have been loaded.
-  if (!isExec(command) || !(hasReply ? Array.isArray(reply) : transaction.watch === undefined)) return []
-  // If the transaction is sent again, none of its commands may find a script that only a later one loads.
-  const members = membersOf(command)
-  const asking = members.findIndex((member) => asksScriptCache(member) && sourceOf(member, known) === undefined)
-  return (asking < 0 ? members : members.slice(0, asking)).filter(loadsScript)
+  const mayHaveRun = hasReply ? Array.isArray(reply) : transaction.watch === undefined
+  return isExec(command) && mayHaveRun ? membersOf(command) : []
+}
+
+/** Notes the scripts that these entries have loaded. The next master needs them, even if the entries are not sent again. */
+export const noteLoadedScripts = (sent: readonly Entry[], scripts: LoadedScripts): void => {
+  for (const command of sent.flatMap(mayHaveRunIn)) {
+    // If this command is sent again, it must not find a script that only a later one loads.
+    if (asksScriptCache(command) && sourceOf(command, scripts) === undefined) return
+    if (loadsScript(command)) scripts.executed(command)
+  }
 }

@@ -22,7 +22,7 @@ import { membershipOf, transactionOf } from '../session/transactions.js'
 import type { MarkerEvidence, MarkerProgress, Placement } from '../writes/marker-evidence.js'
 import { MAX_COMMANDS } from './batching.js'
 import { Channel } from './channel.js'
-import { doubtOf, scriptLoadersOf } from './doubt.js'
+import { doubtOf, noteLoadedScripts } from './doubt.js'
 import { type Doubt, Entry, isExec, isPop, isUnansweredMessage, kindOf, sendsMessage, takenBy } from './entry.js'
 import { markerForbidden, undecidedInTime } from './errors.js'
 import { HiddenKeys } from './hidden-keys.js'
@@ -227,6 +227,7 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
     const overwritten = channel?.hazards.overwrittenAt()
     const history = channel?.server?.history
     const entries = [...(channel?.backlog ?? [])]
+    const sent: Entry[] = []
     const isEnding = redis.isEnding && connector.isDisconnecting
     // A transaction can run behind a failed batch: see `Marker.opening()`.
     const lastMulti = entries.findLastIndex(({ route }) => route === 'multi')
@@ -253,8 +254,7 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
         const positions = [overwritten?.get(entry), earlier?.overwrittenAt].filter((each) => each !== undefined)
         command.doubt = doubt && positions.length > 0 ? { ...doubt, overwrittenAt: Math.min(...positions) } : doubt
       }
-      // The next connection loads the scripts when it opens, and a command that is recovered from the marker does not run there.
-      if (isSent) for (const loader of scriptLoadersOf(entry, scripts)) scripts.executed(loader)
+      if (isSent) sent.push(entry)
       if (isSent && !hasReply) {
         const mayRunLate = isRewound || route === 'multi' || route === 'alone'
         this.#marker.isContested ||= mayRunLate
@@ -264,6 +264,8 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
       }
       states.set(command, isSent ? (isTracked ? 'tracked' : 'untracked') : 'unsent')
     }
+    // The next connection loads the scripts when it opens, and a command that is recovered from the marker does not run there.
+    noteLoadedScripts(sent, scripts)
     const doubted = entries.flatMap(({ command }) => ((command as Doubted).doubt ? [new WeakRef(command)] : []))
     this.#doubted = [...this.#doubted.filter(isUnsettled), ...doubted]
     if (isEnding) this.ending()

@@ -1,6 +1,7 @@
+import { createHash } from 'node:crypto'
 import { describe, expect, it } from 'vitest'
 import { ownCommand } from '../../../src/ioredis/command.js'
-import { doubtOf, judge } from '../../../src/once/doubt.js'
+import { doubtOf, judge, noteLoadedScripts } from '../../../src/once/doubt.js'
 import { type Doubt, Entry, type Kind } from '../../../src/once/entry.js'
 import { readProgress } from '../../../src/once/marker.js'
 import { parseReplication } from '../../../src/server/replication.js'
@@ -166,4 +167,25 @@ describe('a read that has passed a waiting write, and so has no position', () =>
     read.setReply(new Error(message))
     expect(verdict(read, 4)).toBe(expected)
   })
+})
+
+it('the next master gets no script that a call by hash, which is sent again, has not found', () => {
+  const sha = (source: string) => createHash('sha1').update(source).digest('hex')
+  const loaded: string[] = []
+  const scripts = {
+    executed: ({ args }) => loaded.push(args[0]),
+    sourceOf: (hash) => loaded.find((source) => sha(source) === hash),
+  }
+  const lines = [
+    'eval first 0',
+    `evalsha ${sha('first')} 0`,
+    'eval second 0',
+    `evalsha ${sha('third')} 0`,
+    'eval third 0',
+  ]
+  noteLoadedScripts(
+    lines.map((line) => entryOf(line)),
+    scripts,
+  )
+  expect(loaded).toEqual(['first', 'second'])
 })
