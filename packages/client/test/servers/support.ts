@@ -12,10 +12,11 @@ interface Place {
 /** The address alone, as options have it. */
 export const placeOf = ({ host, port }: Place): Place => ({ host, port })
 
-/** Options for a client of this cluster that names all its sentinels. */
+/** Options for a client of this cluster that names all its sentinels. A test of another mode than `durable: false` names it. */
 export const optionsFor = (cluster: LocalCluster, more: Options = {}): Options => ({
   sentinels: cluster.sentinels.map(placeOf),
   name: cluster.masterName,
+  durable: false,
   ...more,
 })
 
