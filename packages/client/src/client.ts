@@ -174,11 +174,12 @@ export class Client<M extends ReplyMapping = 'legacy'> extends IORedis<M> {
 
   /** This client's counters, for logs or a custom metrics exporter. */
   stats(): Stats {
-    const { delivery, loss, cache } = insidesOf(this)
+    const { delivery, once, loss, cache } = insidesOf(this)
     return {
       ...NO_STATS,
       ...delivery?.tally.stats,
       waiting: delivery?.waits.stats ?? null,
+      protection: once?.protection.current ?? NO_STATS.protection,
       lost: loss?.lost ?? NO_STATS.lost,
       cache: cache?.stats ?? NO_STATS.cache,
     }

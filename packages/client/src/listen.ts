@@ -1,4 +1,5 @@
 import { subscribe, unsubscribe } from 'node:diagnostics_channel'
+import type { ProtectionChangedEvent } from './delivery/protection.js'
 import type { CacheMessage, CommandMessage, ReconnectedMessage } from './delivery/tally.js'
 import type { OutageMessage, WritesBlockedMessage, WritesWaitingMessage } from './delivery/write-outage.js'
 import type { WritesLostEvent } from './loss/report.js'
@@ -19,6 +20,7 @@ export type Messages = { readonly [Name in keyof TopologyEvents]: Parameters<Top
   readonly 'writes-lost': WritesLostEvent
   readonly 'message-gap': MessageGapEvent
   readonly 'pop-uncertain': PopUncertainEvent
+  readonly 'protection-changed': ProtectionChangedEvent
   readonly cache: CacheMessage
   readonly reconnected: ReconnectedMessage
 }

@@ -93,6 +93,7 @@ export const logTo = (logger: Logger): (() => void) => {
     (event: Event) =>
       logger.warn(`${event.masterName}: ${text(event)}`)
   const lastOutages = new Map<string, Period>()
+  const lastProtection = new Map<string, string>()
   const incidents = new Incidents()
 
   return listen({
@@ -138,6 +139,11 @@ export const logTo = (logger: Logger): (() => void) => {
       ({ sentinel, reason }) => `temporarily ignoring sentinel ${nameOf(sentinel)} (${reason})`,
     ),
     'sentinel-tilt': warn(({ sentinel }) => `the master does not reply, and ${describeTilt([sentinel])}`),
+    'protection-changed': ({ masterName, reason, message }) => {
+      // All clients of a process usually change together.
+      if (lastProtection.get(masterName) !== message) logger[reason ? 'warn' : 'info'](`${masterName}: ${message}`)
+      lastProtection.set(masterName, message)
+    },
     'writes-lost': warn((loss) => incidents.lost(loss)),
     'message-gap': warn(
       ({ since, until, reason }) => `a subscriber may have missed messages in the last ${until - since} ms (${reason})`,

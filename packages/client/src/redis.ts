@@ -96,8 +96,8 @@ export class Redis<M extends ReplyMapping = 'legacy'> extends Client<M> {
 
   /**
    * Returns commands that resolve only after `replicas` replicas hold the state that the reply describes. They stay in
-   * order with the client's other commands. Concurrent durable commands share one WAIT on a second connection. With
-   * `standalone` and no sentinels, they wait for no replica.
+   * order with the client's other commands. Unless the client waits for as many anyway, they share one WAIT on a second
+   * connection. With `standalone` and no sentinels, they wait for no replica.
    *
    * Throws `CONFIG_INVALID` if an option is invalid. A command can reject with a {@link DurabilityError}:
    * `NOT_ENOUGH_REPLICAS` if too few replicas are available (nothing is sent), or `DURABILITY_NOT_REACHED` if too few

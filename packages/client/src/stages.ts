@@ -18,7 +18,7 @@ import { UNTRACKED } from './delivery/options.js'
 import { Recovery } from './delivery/recovery.js'
 import type { Adapter } from './ioredis/adapter.js'
 import { LossReporter } from './loss/reporter.js'
-import type { ExactlyOnce } from './once/exactly-once.js'
+import { ExactlyOnce } from './once/exactly-once.js'
 import { type ResolvedSentinel, standaloneOf } from './options/resolved.js'
 import type { Timing } from './options/types.js'
 import { Subscriber } from './pubsub/subscriber.js'
@@ -81,14 +81,13 @@ const ORDER: ReadonlyArray<Exclude<keyof Stages, 'loss'>> = [
   'retries',
   // delivery/recovery.ts. status, flush: decides when to reconnect, and explains why commands are given up.
   'recovery',
-  // once/exactly-once.ts, with `resend: 'once'` or `durable`. write, receive: sends batches that update a marker.
+  // once/exactly-once.ts, with `durable` or `resend: 'once'`. write, receive, status: sends batches that update a marker.
   'once',
 ]
 
 // These features are loaded only by the clients that use them, which keeps the import fast.
 const loadReads = () => require('./reads/client-reads.js') as typeof import('./reads/client-reads.js')
 const loadCache = () => require('./cache/client-cache.js') as typeof import('./cache/client-cache.js')
-const loadOnce = () => require('./once/exactly-once.js') as typeof import('./once/exactly-once.js')
 
 /** What the stages of a client are made from. A client without sentinels has no `connector`. */
 export interface Setting {
@@ -196,8 +195,7 @@ const failoverStages = (
   const hasCache = origin.resolved.cache !== undefined
   const retriesPops = redis.options.maxRetriesPerRequest === null || Reflect.get(client, EXPECTS_RETRIES) === true
   const once =
-    options &&
-    new (loadOnce().ExactlyOnce)({ ...shared, options, resend, hasCache, retriesPops, delivery: () => delivery })
+    options && new ExactlyOnce({ ...shared, options, resend, hasCache, retriesPops, delivery: () => delivery })
   const waitedMs: SilenceGuard['waitedMs'] = (command) => silence.waitedMs(command)
   const subscriber = new Subscriber({ ...shared, idleMs, gate: () => delivery.gate })
   const policy = once ?? UNTRACKED

@@ -1,9 +1,16 @@
-type Flush = () => void
+/** It can yield times in milliseconds, for which the process has to stay before the next step. */
+type Flush = () => Iterable<number>
 
 const flushes = new Set<Flush>()
 
+/** All connections take each step together, so that the exit takes no longer with many of them. */
 const flushAll = (): void => {
-  for (const flush of flushes) flush()
+  const pending = [...flushes].map((flush) => Iterator.from(flush()))
+  for (let ms = 1; ms > 0;) {
+    ms = pending.reduce((longest, steps) => Math.max(longest, steps.next().value ?? 0), 0)
+    // No timer runs any more.
+    if (ms > 0) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, ms)
+  }
 }
 
 /**

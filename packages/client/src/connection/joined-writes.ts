@@ -119,7 +119,10 @@ export class JoinedWrites implements Readings {
     if (!socket.closed)
       socket.once(
         'close',
-        flushAtExit(() => this.#passAllOn()),
+        flushAtExit(() => {
+          this.#passAllOn()
+          return []
+        }),
       )
   }
 

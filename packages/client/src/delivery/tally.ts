@@ -3,11 +3,14 @@ import type { Wait } from '../base/wait-reason.js'
 import type { Sendable } from '../ioredis/command.js'
 import type { LeaseStats } from '../lease/write-lease.js'
 import type { MasterWatch } from '../topology/master-watch.js'
+import type { Protection } from './protection.js'
 
 /** A client's counters since it was created. */
 export interface Stats {
   /** Why this client's writes are waiting now; `null` if none is. */
   readonly waiting: WaitingStats | null
+  /** What the client does for its writes now, and why that is less than its options ask for. */
+  readonly protection: Protection
   /** Commands that were buffered during a failover. */
   readonly held: number
   /** Retries of commands after a lost connection. */
@@ -56,6 +59,7 @@ export interface CacheStats {
 
 export const NO_STATS: Stats = {
   waiting: null,
+  protection: Object.freeze({ level: 'none', reason: null }),
   held: 0,
   resent: 0,
   uncertain: 0,
@@ -116,7 +120,7 @@ export class Tally {
     this.#watch = watch
   }
 
-  get stats(): Omit<Stats, 'waiting' | 'lost' | 'cache'> {
+  get stats(): Omit<Stats, 'waiting' | 'protection' | 'lost' | 'cache'> {
     const { past, topology, lease } = this.#watch
     return {
       ...this.#counts,

@@ -10,6 +10,7 @@ import type { Sendable } from '../ioredis/command.js'
 import type { ReplyMapping } from '../ioredis/reply-mapping.js'
 import { borrowScript, commandsThrough } from '../ioredis/views.js'
 import type { WritesLostEvent } from '../loss/report.js'
+import type { ExactlyOnce } from '../once/exactly-once.js'
 import type { ReplicaCount } from '../options/once.js'
 import type { Options } from '../options/types.js'
 import type { ReplicaCounter } from '../replication/replica-counter.js'
@@ -28,6 +29,7 @@ export interface Connection {
   readonly authentication: Authentication
   readonly connector: TopologyConnector | undefined
   readonly delivery?: Delivery | undefined
+  readonly once?: ExactlyOnce | undefined
   readonly writes?: WriteTracker | undefined
   readonly topology: Topology
 }

@@ -10,9 +10,8 @@ import { type Adapter, connectionClosed } from '../ioredis/adapter.js'
 import { prepareWrite, type Sendable } from '../ioredis/command.js'
 import { spreadable } from '../ioredis/method-arguments.js'
 import { commandsThrough, type Method } from '../ioredis/views.js'
-import { type ReplicaCount, resolveDurable } from '../options/once.js'
+import type { ReplicaCount } from '../options/once.js'
 import { STANDALONE_HINT } from '../options/standalone.js'
-import type { Options } from '../options/types.js'
 import { ReplicaCounter } from '../replication/replica-counter.js'
 import { serverOf } from '../server/description.js'
 import { sourceOf } from '../server/loaded-scripts.js'
@@ -110,14 +109,14 @@ export class DurableWrites implements SideConnections {
     this.#calling = attempt
     try {
       // The second connection is opened while the write is under way.
-      const needsSecond = !this.isStandalone || this.#isMainOccupied
+      const needsSecond = !(this.isStandalone || this.#isCovered(replicas, this.parent)) || this.#isMainOccupied
       const own = this.#session.isOpen && needsSecond ? this.#connect(replicas) : undefined
       if (this.#diverted === 0) this.#divertedTo = own
       const second = own && this.#isMainOccupied ? this.#divertedTo : undefined
-      const { redis, delivery } = second?.connection ?? this.parent
+      const connection = second?.connection ?? this.parent
       const write = second ? this.#divert(second, name, args, attempt) : call(this.#main, name, args, attempt)
       if (this.isStandalone) return await write
-      const stopLimiting = this.#limit(attempt, delivery)
+      const stopLimiting = this.#limit(attempt, connection)
       let reply: unknown
       try {
         reply = await write
@@ -127,9 +126,10 @@ export class DurableWrites implements SideConnections {
       } finally {
         stopLimiting()
       }
-      const leftMs = this.#option ? since + timeoutMs - this.#clock.now() : timeoutMs
-      if (!attempt.isRejected && !this.isCoveredByOption(replicas))
-        await this.#confirm(redis, attempt, leftMs, reply).finally(() => {
+      const hasUsedTime = this.#isStrict || connection.once?.protection.current.reason === 'replicas-silent'
+      const leftMs = hasUsedTime ? since + timeoutMs - this.#clock.now() : timeoutMs
+      if (!attempt.isRejected && !this.#isCovered(replicas, connection))
+        await this.#confirm(connection.redis, attempt, leftMs, reply).finally(() => {
           // Neither a confirmation nor "executed" is true of a write that was refused.
           if (attempt.offset?.mayBeRefused) throw ranWhileRefusing(name)
         })
@@ -144,19 +144,23 @@ export class DurableWrites implements SideConnections {
    * Ends a call that the option `durable`, a resync or the lease still holds after its `timeoutMs`. Returns a function
    * that cancels this.
    */
-  #limit(attempt: Attempt, delivery: Connection['delivery']): () => void {
+  #limit(attempt: Attempt, { delivery, once }: Connection): () => void {
     const { replicas, timeoutMs } = attempt
     const { connector } = this.parent
     const check = (): void => {
       const isResyncing = connector?.watch.replication.resync.isAwaited
       const isPartitioned = connector?.watch.replication.isPartitioned
-      if (isResyncing || isPartitioned || this.#option) {
+      const wait = delivery?.waits.explain()
+      const isHeldByOption = this.#isStrict || (once?.options.isPreferred === true && wait?.reason === 'replicas')
+      if (isResyncing || isPartitioned || isHeldByOption) {
         const { required } = this.replicas.available(replicas)
-        const why = delivery?.waits.explain().message
+        const why = wait?.message
         const unsent = isPartitioned ? notLeased(required) : notSentInTime(required, timeoutMs, why)
         const isWithdrawn = attempt.write === undefined || delivery?.giveUp(attempt.write, unsent) === true
-        attempt.isRejected = isWithdrawn || this.#option !== undefined
-        if (attempt.isRejected) attempt.reject(isWithdrawn ? unsent : notConfirmed(required, timeoutMs, why))
+        attempt.isRejected = isWithdrawn || isHeldByOption
+        const executed = this.#isStrict ? undefined : attempt.write && once?.unconfirmedError(attempt.write, timeoutMs)
+        if (attempt.isRejected)
+          attempt.reject(isWithdrawn ? unsent : (executed ?? notConfirmed(required, timeoutMs, why)))
       }
       if (!attempt.isRejected) cancel = this.#clock.after(RECHECK_MS, check)
     }
@@ -167,7 +171,7 @@ export class DurableWrites implements SideConnections {
   readonly #prepare = (command: Sendable): Sendable => {
     const attempt = this.#calling
     const replicas = attempt?.replicas ?? 1
-    if (attempt && this.parent.connector && !this.isCoveredByOption(replicas)) {
+    if (attempt && this.parent.connector && !this.#isCovered(replicas, this.parent)) {
       attempt.offset = new WriteOffset(this.replicas.permissions, this.#clock, this.#mayHideRefusal(command))
       prepareWrite(command).followUp = attempt.offset
     }
@@ -176,21 +180,25 @@ export class DurableWrites implements SideConnections {
 
   /** An exactly-once client sees every refusal by its marker. */
   #mayHideRefusal(command: Sendable): boolean {
-    const { redis, connector } = this.parent
-    if (!specOf(command).runsScript || !connector) return false
-    if (this.#option || (redis.options as Options).resend === 'once') return false
+    const { once, connector } = this.parent
+    if (!specOf(command).runsScript || !connector || once?.protection.hasMarker) return false
     const { scripts, commands } = connector.watch.facts
     return mayHideRefusal(command, sourceOf(command, scripts), commands)
   }
 
-  /** The replicas that the option `durable` requires. */
-  get #option(): ReplicaCount | undefined {
-    return resolveDurable((this.parent.redis.options as Options).durable)?.replicas
+  get #isStrict(): boolean {
+    const options = this.parent.once?.options
+    return options?.durable !== undefined && !options.isPreferred
   }
 
-  /** Whether the option `durable` has certainly waited for this many replicas already. */
-  isCoveredByOption(count: ReplicaCount): boolean {
-    const option = this.#option
+  /** Whether the option `durable` waits for this many replicas, however few are available. */
+  isRequiredByOption(count: ReplicaCount): boolean {
+    return this.#isStrict && this.#isCovered(count, this.parent)
+  }
+
+  /** Whether a write that this connection acknowledges now has reached this many replicas. */
+  #isCovered(count: ReplicaCount, { once }: Connection): boolean {
+    const option = once?.protection.isReplicated ? once.options.durable?.replicas : undefined
     if (option === undefined) return false
     if (typeof count === 'number') return this.replicas.available(option).required >= count
     return option === count || option === 'all'

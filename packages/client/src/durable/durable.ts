@@ -106,8 +106,8 @@ const execute = async (
 
 /** What the sentinels know, where there are any: the server would let the write happen and wait in vain. */
 const refuseTooMany = (writes: DurableWrites, demand: DurableOptions): void => {
-  // With the option `durable`, the write waits for the replicas as every other does.
-  if (writes.parent.topology.master === undefined || writes.isCoveredByOption(demand.replicas)) return
+  // With the strict option `durable`, the write waits for the replicas as every other does.
+  if (writes.parent.topology.master === undefined || writes.isRequiredByOption(demand.replicas)) return
   const { required, reached, reason } = writes.replicas.available(demand.replicas)
   if (reached < required) throw notEnough(required, reached, reason)
 }

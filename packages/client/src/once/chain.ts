@@ -4,7 +4,7 @@ import { parseInfo } from '../server/info.js'
 import { connectedReplicas, replicationIn } from '../server/replication.js'
 import { DONE, type MarkerProgress, progressOf } from '../writes/marker-evidence.js'
 import { warnOfUnkeptReplies } from './errors.js'
-import { type Creation, encode, isError, obstacleOf, type Progress, readProgress } from './marker.js'
+import { type Creation, encode, isError, isTemporary, obstacleOf, type Progress, readProgress } from './marker.js'
 import type { ConnectionParts } from './parts.js'
 import { REPLICAS } from './read-check.js'
 import { isStoredAs, type Receipt } from './receipts.js'
@@ -33,6 +33,8 @@ const creationIn = (reply: unknown, position: number): Creation | undefined => {
 export class Chain {
   /** A position that the marker on this server is known to have reached. */
   marked = 0
+  /** The error with which this server has refused the marker for good. It holds until the user changes. */
+  refusal: Error | undefined
   readonly #parts: ConnectionParts
   readonly #onRefused: (error: Error) => void
   readonly #found = Promise.withResolvers<MarkerProgress | undefined>()
@@ -49,7 +51,6 @@ export class Chain {
   #hasLooked = false
   #hasReset = false
   #isChecking = false
-  #isFinishing = false
 
   constructor(parts: ConnectionParts, onRefused: (error: Error) => void) {
     this.#parts = parts
@@ -76,19 +77,28 @@ export class Chain {
     return this.#state.type === 'linked' ? this.#state : undefined
   }
 
-  /** Resets the marker if that is needed and allowed, and returns whether a batch may follow. */
-  ensureLinked(): boolean {
-    if (this.#state.type === 'broken' && this.#parts.obstacles.mayWrite) this.#reset()
-    return this.#state.type === 'linked' || (this.#isFinishing && this.isResetting)
+  /** Whether writes go without the marker. A strict client tries it again for each of them instead. */
+  get isGivenUp(): boolean {
+    return this.refusal !== undefined && this.#parts.isPreferred
   }
 
-  /**
-   * The connection is about to end. If these are the client's first writes, they follow the reset without waiting for it,
-   * because they will not be retried. Only its reply would show whether the user may run scripts.
-   */
-  finish(): void {
-    this.#isFinishing = !this.#isInherited && !this.#hasLinked
-    if (this.#isFinishing) this.#parts.recorder.isEnabled = false
+  /** Resets the marker if that is needed and allowed, and returns whether a batch may follow. */
+  ensureLinked(): boolean {
+    if (this.#state.type === 'broken' && this.#parts.obstacles.mayWrite && !this.isGivenUp) this.#reset()
+    return this.#state.type === 'linked'
+  }
+
+  /** The server has refused the marker for good. */
+  refused(error: Error): void {
+    this.refusal = error
+    this.break()
+    if (this.isGivenUp) this.#parts.marker.isInUse = false
+  }
+
+  /** Another user has other permissions. */
+  authenticated(): void {
+    this.refusal = undefined
+    this.break()
   }
 
   /** Sends what is due without a write. The connection must be free. */
@@ -156,7 +166,7 @@ export class Chain {
     this.#hasLooked = true
     if (!marker.isInUse) {
       this.#found.resolve(undefined)
-      this.#checkPermissions()
+      if (!this.#parts.isPreferred) this.#checkPermissions()
     } else
       wire.request(encode('zscore', marker.key, DONE), 1, ([score]) =>
         this.#found.resolve(progressOf(score, exactFrom)),
@@ -195,7 +205,7 @@ export class Chain {
   }
 
   #reset(): void {
-    const { redis, session, marker, durable, oldConnections, onReset, hasDoubts } = this.#parts
+    const { redis, session, marker, durable, isPreferred, protection, oldConnections, onReset, hasDoubts } = this.#parts
     const { wire, rounds, recorder, obstacles } = this.#parts
     const { permissions } = this.#parts.connector
     let busy: Error | undefined
@@ -208,9 +218,13 @@ export class Chain {
       })
     this.#hasReset = true
     // The check of permissions would end the application's WATCH.
-    const checks = this.#isPermitted || session.isWatchedOnServer ? [] : marker.permissionChecks(durable !== undefined)
+    const checks =
+      this.#isPermitted || session.isWatchedOnServer
+        ? []
+        : marker.permissionChecks(durable !== undefined && !isPreferred)
     const position = marker.lastUncertain(server)
     const commands = [...checks, ...marker.reset(position)]
+    const removal = marker.removal()
     const resetting: State = { type: 'resetting' }
     // What the marker shows of an earlier connection holds only once the replicas have it.
     const isRecovering = hasDoubts() || (this.#isInherited && !this.#hasLinked)
@@ -237,6 +251,7 @@ export class Chain {
       this.#isPermitted ||= checks.length > 0 && !error
       if (scriptError && !error) warnOfUnkeptReplies(scriptError)
       const wasMissing = Number(replies[checks.length + 1]) === 1
+      if (wasMissing && error && !isTemporary(error)) wire.request(removal, 1)
       this.#ticket = undefined
       if (this.#state !== resetting) return
       // The commands in doubt are then uncertain, as with any marker that is missing.
@@ -248,6 +263,8 @@ export class Chain {
         if (wasMissing && !isCovered && !creation) ticket = rounds.issueBarrier()
         if (wasMissing && creation) this.#creation = creation
         marker.isAccepted = true
+        this.refusal = undefined
+        protection.setMarkerRefusal(undefined)
         this.#hasLinked = true
         const progress = readProgress(replies.at(-1), stored, receipts)
         this.#ticket = ticket

@@ -1,4 +1,3 @@
-import type { Socket } from 'node:net'
 import { nextTick } from '../base/clock.js'
 import { reading } from '../base/reading.js'
 import { blocks } from '../commands/blocking.js'
@@ -19,8 +18,9 @@ import { membershipOf, transactionOf } from '../session/transactions.js'
 import type { MarkerProgress, Placement } from '../writes/marker-evidence.js'
 import { Backlog } from './backlog.js'
 import { gather } from './batching.js'
-import { endWait, isUnblocked, unblocking } from './end-wait.js'
-import { type Entry, GONE, isExec, isWrite, REJECTED } from './entry.js'
+import { Closing, outlastWaits, sendableAtExit } from './closing.js'
+import { isUnblocked } from './end-wait.js'
+import { type Entry, GONE, isExec, isWrite, REJECTED, takenBy } from './entry.js'
 import { fallenBehind, masterInDoubt, readUnconfirmed, replyGone, undecidedInTime } from './errors.js'
 import { Hazards } from './hazards.js'
 import { listsKeys } from './hidden-keys.js'
@@ -37,6 +37,7 @@ import { Stall } from './stall.js'
 import { SuspectCheck } from './suspect-check.js'
 import { isMulti, Transactions } from './transactions.js'
 import { reportUnclaimed } from './uncertain-pop.js'
+import { MAX_STALL_MS, WaiverCheck } from './waiver.js'
 import { Wire } from './wire.js'
 
 /** This limits the replies that are outstanding, so that a command which is given up can still be withdrawn. */
@@ -44,9 +45,6 @@ const MAX_OWED = 16_384
 
 /** The marker of an idle client keeps delivered replies for this long. */
 const IDLE_MS = 1000
-
-/** A server that takes longer to end a connection was busy. */
-const PROMPT_END_MS = 100
 
 /** The write or the whole transaction that begins at an unsent entry whose caller has given up. A WATCH needs its EXEC. */
 const abandonedFrom = (first: Entry): Entry[] => {
@@ -68,12 +66,14 @@ export class Channel {
   readonly backlog: Backlog = new Backlog()
   readonly wire: Wire
   readonly hazards: Hazards
+  readonly closing: Closing
   readonly #parts: ConnectionParts
   readonly #sender: Sender
   readonly #transactions: Transactions
   readonly #reads: ReadCheck
   readonly #suspects: SuspectCheck
-  /** `finishing` sends without waiting. From `ending` on, which follows QUIT and `disconnect()`, nothing more is written. */
+  readonly #waiver: WaiverCheck | undefined
+  /** `finishing` sends without waiting. From `ending` on, which follows QUIT and the end of the socket, nothing more is written. */
   #phase: 'open' | 'finishing' | 'ending' | 'closed' = 'open'
   #poll: { readonly ms: number; readonly cancel: () => void } | undefined
   #stopIdling: (() => void) | undefined
@@ -83,7 +83,6 @@ export class Channel {
   #stall: Stall | undefined
   /** The sequence number of the last RANDOMKEY, which may have to draw again before the writes behind it. */
   #lastDraw = 0
-  #disconnectedAt = Number.NEGATIVE_INFINITY
 
   constructor(client: ClientParts) {
     const { redis, connector, clock } = client
@@ -99,9 +98,11 @@ export class Channel {
     this.hazards = hazards
     this.#reads = new ReadCheck(client)
     this.#suspects = new SuspectCheck(client)
+    this.#waiver = client.isPreferred ? new WaiverCheck({ connector, clock, wire, rounds }) : undefined
     const obstacles = new Obstacles(clock, rounds, this.#reads)
     this.#parts = { ...client, backlog, wire, recorder, rounds, hazards, obstacles }
     this.#sender = new Sender(this.#parts, (transaction) => this.#transactions.rejected(transaction))
+    this.closing = new Closing(this.#parts, this.#sender)
     this.#transactions = new Transactions(
       this.#parts,
       this.#sender,
@@ -139,10 +140,8 @@ export class Channel {
     }
   }
 
-  /** Whether the server has followed `disconnect()` at once. A busy one can serve a pop in the same turn, and drop its reply. */
-  get hasEndedPromptly(): boolean {
-    const { clock, connector } = this.#parts
-    return this.wire.isEndedByServer && clock.now() - this.#disconnectedAt < connector.watch.withLatency(PROMPT_END_MS)
+  get lacksMarker(): boolean {
+    return this.#sender.chain.isGivenUp
   }
 
   get isChecking(): boolean {
@@ -173,30 +172,51 @@ export class Channel {
     this.wire.flush()
   }
 
-  /** The application is ending the connection, or the process: what can be sent leaves now. */
-  finish(): void {
+  /** The process is exiting, so what was issued leaves now. It yields the times for which the process has to stay. */
+  *exit(): Generator<number> {
+    const { wire, backlog, recorder } = this.#parts
     if (!this.#mayUseSocket) return
+    this.#finish()
+    this.#dispatch()
+    for (const entry of sendableAtExit(backlog.cursor)) if (!this.#isGivenUp(entry)) recorder.addUnscripted(entry)
+    if (this.#isFree) this.#sender.chain.deleteMarker()
+    wire.flush()
+    yield* outlastWaits(this.#parts)
+  }
+
+  /** Sends what was issued, and calls `endSocket` when that is through. */
+  disconnect(endSocket: () => void): void {
+    this.closing.begin(endSocket)
+    if (this.#phase === 'open') this.#finish()
+    if (this.#phase === 'closed') endSocket()
+    else this.#advance()
+  }
+
+  /** The connection is lost. This delivers the unconfirmed replies that no later connection could confirm or recover. */
+  releaseReplies(hasClientEnded: boolean): void {
+    const { rounds, delivery, backlog } = this.#parts
+    const unconfirmed = [...backlog].filter(({ state, ticket }) => state === 'replied' && ticket > rounds.released)
+    const isReplaced = delivery.changeover.replyTiming === 'late' || this.#isLeaving
+    if (hasClientEnded && this.#waiver && !isReplaced && unconfirmed.length > 0) {
+      rounds.waive('closing')
+      this.#deliver(rounds.released)
+    }
+    // A failover can repeat the job of such a pop, but a retry or a rejection would lose it.
+    this.#passFirst([...backlog].filter((entry) => entry.route === 'unmarked' && takenBy(entry) !== undefined))
+  }
+
+  #finish(): void {
     this.#phase = 'finishing'
     this.#sender.finish()
     this.#parts.rounds.finish()
-    this.#dispatch()
-    if (this.#isFree) this.#sender.chain.deleteMarker()
-    this.wire.flush()
   }
 
-  /**
-   * Finishes, and calls `endSocket` when that is safe. If a connection ends while WAIT blocks it, Redis discards the
-   * commands behind the WAIT.
-   */
-  disconnect(endSocket: () => void): void {
-    this.#disconnectedAt = this.#parts.clock.now()
-    this.finish()
-    if (this.#phase !== 'closed') this.#phase = 'ending'
-    const { redis, connector, marker, rounds, oldConnections } = this.#parts
-    const { currentId } = oldConnections
-    const isWaiting = this.#sender.isBlocked && this.backlog.first?.kind === 'blocking' && !this.wire.isEndedByServer
-    if (!isWaiting || !currentId) rounds.afterBlockedWrites(endSocket)
-    else void endWait(connector, redis.socket as Socket, unblocking(currentId, marker)).then(endSocket)
+  #endIfDrained(): void {
+    if (!this.closing.isDraining || (this.#mayUseSocket && !this.closing.isDrained)) return
+    if (this.#isFree) this.#sender.chain.deleteMarker()
+    this.wire.flush()
+    this.#phase = 'ending'
+    this.closing.end()
   }
 
   /** Frees the values of the writes that were given up before they were sent. */
@@ -237,8 +257,9 @@ export class Channel {
     if (this.#phase === 'closed') return
     const { redis, delivery, backlog, wire, rounds, obstacles } = this.#parts
     const isLate = delivery.changeover.replyTiming === 'late'
-    const releasable = isLate ? 0 : rounds.confirmed
     obstacles.setFailingOver(isLate)
+    this.#checkWaiver()
+    const releasable = isLate ? 0 : rounds.released
     this.#expire(releasable)
     // Sending can settle an entry without the server, and a delivery can make the next entry the first.
     do {
@@ -248,8 +269,10 @@ export class Channel {
     this.#overtake()
     if (this.#isFree) this.#reads.maintain(wire)
     if (this.#isFree) this.#suspects.maintain(wire)
-    if (this.#isFree) rounds.maintain(backlog.isHeldByWrite)
+    this.#checkWaiver()
+    if (this.#isFree && !this.#waiver?.precedesRound) rounds.maintain(backlog.isHeldByWrite)
     wire.flush()
+    this.#endIfDrained()
     if (wire.owed > 0 || this.#direct?.isRunning) redis.expectData()
     if (backlog.first && !this.#direct?.isRunning && !this.#sender.isBlocked) this.#awaitProgress()
     else {
@@ -257,21 +280,29 @@ export class Channel {
       obstacles.setRefusal(undefined)
       rounds.forgetShortage()
       this.#reads.failingSince = undefined
+      if (rounds.waiver && rounds.intervalMs) this.#advanceWithin(rounds.intervalMs)
     }
   }
 
+  #checkWaiver(): void {
+    if (this.#waiver && this.#isFree && !this.#parts.obstacles.isFailingOver) this.#waiver.maintain(this.closing.since)
+  }
+
   #awaitProgress(): void {
-    const { connector, clock, rounds, redis, delivery } = this.#parts
+    const { connector, rounds, redis, delivery } = this.#parts
     const { isWritable, owed } = this.wire
     // The next master decides on the withheld replies, so there is nothing left to wait for here.
     if (this.#isLeaving && isWritable && owed <= rounds.owed) {
       if (redis.isSubscriber) void delivery.changeover.handOver()
       else connector.halfClose()
     }
-    const ms = Math.min(RETRY_MS, rounds.intervalMs ?? RETRY_MS)
+    this.#advanceWithin(Math.min(RETRY_MS, rounds.intervalMs ?? RETRY_MS))
+  }
+
+  #advanceWithin(ms: number): void {
     if (this.#poll && this.#poll.ms <= ms) return
     this.#poll?.cancel()
-    const cancel = clock.after(ms, () => {
+    const cancel = this.#parts.clock.after(ms, () => {
       this.#poll = undefined
       this.advance()
     })
@@ -310,7 +341,7 @@ export class Channel {
     const { reply, ticket } = entry
     const command: Sendable & Placement = entry.command
     const { unbatched } = entry.route ? entry : (entry.earlier ?? entry)
-    command.position = entry.position
+    if (entry.route !== 'unmarked') command.position = entry.position
     command.offset = ticket > 0 && ticket <= rounds.confirmed ? rounds.confirmedOffset : undefined
     if (unbatched) command.markedBefore = unbatched.markedBefore
     reportUnclaimed(this.#parts, entry)
@@ -361,7 +392,9 @@ export class Channel {
     if (servesReads ? this.#isOccupied || redis.isResp2Subscriber : backlog.last.since < since) return
     const now = clock.now()
     const hasLimits = !isSlow && !obstacles.isCatchingUp
-    const terms = { since, hasLimits, holdsReads: this.#reads.failingSince !== undefined }
+    // A burst is not rejected for a stall that ends by itself.
+    const graceMs = this.#waiver && stalledSince === rounds.shortage?.since && isStalled ? MAX_STALL_MS : 0
+    const terms = { since: since + graceMs, hasLimits, holdsReads: this.#reads.failingSince !== undefined }
     const isValid = (): boolean => this.#stall?.isValid(terms, now) === true
     const mayPass = (read: Entry): boolean =>
       !blocks(read.call) &&
@@ -389,9 +422,13 @@ export class Channel {
       recorder.addUnscripted(entry)
       wire.request('', 1, ([reply]) => entry.hasReply || entry.setReply(reply))
     }
-    const passing = [...leaving, ...stall.takeReplied()].filter(({ command }) => !stall.isRepeated(command))
-    redis.queues.moveToFront(passing.map(({ command }) => command))
-    for (const entry of passing) {
+    this.#passFirst([...leaving, ...stall.takeReplied()].filter(({ command }) => !stall.isRepeated(command)))
+  }
+
+  /** Delivers these replies ahead of the earlier ones. */
+  #passFirst(entries: readonly Entry[]): void {
+    this.#parts.redis.queues.moveToFront(entries.map(({ command }) => command))
+    for (const entry of entries) {
       entry.command.hasOvertaken = true
       this.#pass(entry)
     }
@@ -461,7 +498,7 @@ export class Channel {
       entry.earlier?.reply !== undefined && this.#sender.isDurableRead(entry.command) && hazards.of(entry) !== undefined
     const isDue = !(isAtRisk || mayKeepReply) || clock.now() - entry.since >= doubtMs
     if (entry.kind === 'read' && !obstacles.mayWrite && isDue) this.#sender.resolveWithoutMarker(entry)
-    else if (this.#sender.chain.ensureLinked()) this.#sender.resolve(entry)
+    else this.#sender.consult(entry)
     return entry.state !== 'in-doubt'
   }
 
@@ -495,12 +532,18 @@ export class Channel {
     const { recorder, obstacles } = this.#parts
     const sender = this.#sender
     const isFirst = entry === this.backlog.first
+    const writes = kind !== 'message'
+    if (restriction === 'must-block' && this.#phase === 'finishing') return
+    if (sender.goesUnmarked(writes)) {
+      if (sender.isOpenUnmarked(writes) && (isFirst || kind !== 'blocking')) sender.sendUnmarked(entry)
+      return
+    }
     if (this.#isHeld(entry) || (!isFirst && recorder.loadsTooEarly(command))) return
     if (restriction === 'no-marker') {
       if (isFirst && sender.allowsUnmarkedWrite) sender.sendAlone(entry)
       return
     }
-    if (!sender.isOpen(kind !== 'message')) {
+    if (!sender.isOpen(writes)) {
       if (!obstacles.isRefusing) return
       // A master that refuses the marker still publishes, and runs a script as long as it does not write.
       if (kind === 'message') sender.sendPlain(entry)
@@ -622,8 +665,7 @@ export class Channel {
       if (control === 'reset') this.#transactions.reset()
       if (name === 'script' && /^flush$/i.test(String(command.args[0]))) this.#parts.recorder.forgetScripts()
       if (name === 'select' || control === 'reset') chain.markerReplaced()
-      // Another user has other permissions.
-      else if (name === 'auth') chain.break()
+      else if (name === 'auth') chain.authenticated()
       // A marker that has been flushed since the last write would abort the transaction.
       else if (control === 'watch') chain.break(true)
     }
@@ -677,17 +719,23 @@ export class Channel {
     this.#sender.reject(entry, error)
   }
 
+  /** The error for a write that the master has executed, and too few replicas have confirmed within this time. */
+  unconfirmedError(entry: Entry, ms: number): Error | undefined {
+    const { required = 1, reached = 0, reason } = this.#parts.rounds.shortage ?? {}
+    const isAborted = isExec(entry.command) && (entry.reply === null || entry.reply instanceof Error)
+    if (!entry.hasReply || isAborted) return undefined
+    const reply = entry.reply === GONE ? undefined : transformed(entry.command, entry.reply)
+    return notReached(required, ms, reached, { reason, reply })
+  }
+
   #expiryError(entry: Entry): Error {
     const { doubtMs, waitMs, rounds, obstacles } = this.#parts
     const [{ shortage }, { refusal }] = [rounds, obstacles]
     if (this.#isHeldRead(entry) && !this.#sender.mayHaveBeenExecuted(entry))
       return masterInDoubt(entry.command.name, waitMs)
     if (entry.kind === 'read') return readUnconfirmed(entry.command.name, doubtMs, shortage)
-    const isAborted = isExec(entry.command) && (entry.reply === null || entry.reply instanceof Error)
-    if (entry.hasReply && shortage && !isAborted) {
-      const reply = entry.reply === GONE ? undefined : transformed(entry.command, entry.reply)
-      return notReached(shortage.required, doubtMs, shortage.reached, { reason: shortage.reason, reply })
-    }
+    const unconfirmed = shortage && this.unconfirmedError(entry, doubtMs)
+    if (unconfirmed) return unconfirmed
     if (this.#sender.mayHaveBeenExecuted(entry)) return undecidedInTime(entry.command.name, doubtMs, refusal)
     if (shortage) return notAcknowledging(shortage.required, shortage.reached, waitMs, shortage.reason)
     return refusal ? withOutcome(refusal, false) : promotionPending()

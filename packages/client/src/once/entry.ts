@@ -50,8 +50,9 @@ export type State = 'in-doubt' | 'queued' | 'sent' | 'incomplete' | 'replied' | 
  * - `script`: in a script that updates the marker, and can store its reply.
  * - `multi`: in a transaction that updates the marker.
  * - `alone`: as it is, followed by an update of the marker.
+ * - `unmarked`: as it is, because the marker is refused or the connection is ending. Delivery decides on its retry.
  */
-export type Route = 'plain' | 'script' | 'multi' | 'alone'
+export type Route = 'plain' | 'script' | 'multi' | 'alone' | 'unmarked'
 
 /**
  * What an attempt has shown about how a command has to be sent.

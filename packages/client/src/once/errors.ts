@@ -43,8 +43,9 @@ export const fallenBehind = (ms: number): SwitchmasterError =>
       'not sent: issue fewer at a time, or spread them over more connections',
   )
 
-const REASONS: Readonly<Record<Extract<Verdict, { type: 'unknown' }>['because'], string>> = {
+const REASONS: Readonly<Record<Extract<Verdict, { type: 'unknown' }>['because'] | 'marker-refused', string>> = {
   'marker-missing': "the client's marker key is missing on the master (evicted, flushed, expired or not replicated)",
+  'marker-refused': "the master refuses the client's marker key",
   unbatched: 'it had to be sent outside a batch, so the marker does not show whether this master has it',
   'unknown-script': 'the client cannot tell whether the server had that script',
   'waiting-pop': 'the server does not show whether it was served while it waited',
@@ -65,17 +66,26 @@ export const undecidedInTime = (name: string, ms: number, cause: Error | undefin
     { cause },
   )
 
+const markerRights = (pattern: string, needsWait: boolean): string =>
+  `Grant ~${pattern} +watch +multi +exec +zadd +zscore +pexpire +del${needsWait ? ' +wait' : ''}, or set marker.prefix ` +
+  'to one that the user may write'
+
 export const markerForbidden = (pattern: string, isDurable: boolean, cause: Error): SwitchmasterError =>
   new SwitchmasterError(
     'MARKER_NOT_PERMITTED',
-    `the Redis user may not use the marker key of resend: 'once' (${cause.message}). Grant ~${pattern} +watch +multi ` +
-      `+exec +zadd +zscore +pexpire +del${isDurable ? ' +wait' : ''}, or set marker.prefix to one that the user may write`,
+    `the server refuses a command or the marker key that ${isDurable ? 'durable' : "resend: 'once'"} needs ` +
+      `(${cause.message.trim()}). ${markerRights(pattern, isDurable)}`,
     { cause },
   )
+
+/** The name of the key is left out, so that all clients of a process have one warning. */
+export const explainUnmarked = (pattern: string, { message }: Error): string =>
+  'a write whose connection is lost can reject with UNCERTAIN_WRITE, because the server refuses the marker key or a ' +
+  `command for it (${message.replace(/'[^']*\/[^']*' ?|, with args.*/g, '').trim()}). ${markerRights(pattern, false)}`
 
 export const warnOfUnkeptReplies = (cause: Error): void =>
   warnOnce(
     'SWITCHMASTER_REPLIES_NOT_KEPT',
-    `With resend: 'once' or durable, a write whose connection is lost can reject with REPLY_LOST, because this Redis user ` +
+    `A write whose connection is lost can reject with REPLY_LOST, because this Redis user ` +
       `may not store replies (${cause.message}). Grant +eval +evalsha +zrangebyscore +zremrangebyscore.`,
   )

@@ -10,10 +10,11 @@ import type { Delivery } from '../delivery/delivery.js'
 import { saidOf } from '../delivery/fate.js'
 import { isDisposable, mayHaveRun } from '../delivery/history.js'
 import type { PolicyWaitFacts, RetryPolicy, Tracking } from '../delivery/options.js'
+import { ProtectionState } from '../delivery/protection.js'
 import { notLeased } from '../durable/errors.js'
 import { detach, type Item, type Sendable } from '../ioredis/command.js'
 import { onSettled } from '../ioredis/results.js'
-import type { Data, Stage } from '../ioredis/stage.js'
+import type { Data, Stage, Status } from '../ioredis/stage.js'
 import { DURABLE_TIMEOUT_MS, type ResolvedOnce } from '../options/once.js'
 import type { Resend } from '../options/types.js'
 import { ReplicaCounter } from '../replication/replica-counter.js'
@@ -22,11 +23,11 @@ import { membershipOf, transactionOf } from '../session/transactions.js'
 import type { MarkerEvidence, MarkerProgress, Placement } from '../writes/marker-evidence.js'
 import { MAX_COMMANDS } from './batching.js'
 import { Channel } from './channel.js'
-import { doubtOf, noteLoadedScripts } from './doubt.js'
+import { doubtOf, hasOwnRule, noteLoadedScripts } from './doubt.js'
 import { type Doubt, Entry, isExec, isPop, isUnansweredMessage, kindOf, sendsMessage, takenBy } from './entry.js'
-import { markerForbidden, undecidedInTime } from './errors.js'
+import { explainUnmarked, markerForbidden, undecidedInTime } from './errors.js'
 import { HiddenKeys } from './hidden-keys.js'
-import { Marker, obstacleOf } from './marker.js'
+import { isRefusal, Marker, obstacleOf } from './marker.js'
 import { patternFor } from './names.js'
 import { OldConnections } from './old-connections.js'
 import type { ClientParts } from './parts.js'
@@ -68,7 +69,9 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
   readonly resumesTransactions = true
   readonly isolatesSuspects = true
   readonly leaseLimit: RetryPolicy['leaseLimit']
+  readonly options: ResolvedOnce
   readonly hiddenKeys: HiddenKeys
+  readonly protection: ProtectionState
   onSample: MarkerEvidence['onSample']
   readonly #parts: ExactlyOnceParts
   readonly #marker: Marker
@@ -89,10 +92,16 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
   constructor(parts: ExactlyOnceParts) {
     const { redis, options, clock } = parts
     this.#parts = parts
+    this.options = options
     this.#marker = new Marker(options.marker.prefix, String(redis.options.keyPrefix ?? ''), options.marker.ttlMs)
     this.hiddenKeys = new HiddenKeys(this.#marker, options.marker.prefix)
     this.#replicas = new ReplicaCounter(parts.connector, clock)
     const { durable } = options
+    this.protection = new ProtectionState({
+      masterName: parts.connector.watch.name,
+      waits: durable !== undefined,
+      emit: (event) => redis.emit('protection-changed', event),
+    })
     this.#doubtMs = durable?.timeoutMs ?? DURABLE_TIMEOUT_MS
     this.leaseLimit = durable && {
       ms: durable.timeoutMs,
@@ -131,7 +140,7 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
       channel.sendEarly()
     }
     const kind = membershipOf(command) ? 'member' : kindOf(command, connector.watch.facts)
-    if (specOf(command).changesSession) this.#noteDatabase(command)
+    if (specOf(command).changesSession) this.#noteSession(command, channel)
     // The client's own probes need the server's refusal, which a batch would wait out.
     const entry = new Entry(
       command,
@@ -153,6 +162,10 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
 
   receive(reply: unknown): boolean {
     return this.#channel?.receive(reply) ?? false
+  }
+
+  status(status: Status): void {
+    if (status === 'end') this.protection.ended()
   }
 
   wantsText(): boolean {
@@ -187,23 +200,29 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
         readsOffsets: () => this.#replicas.readsOffsets,
         poll: (offset) => this.#replicas.poll(durable.replicas, offset),
       },
+      isPreferred: options.isPreferred,
+      protection: this.protection,
       delivery: delivery(),
       doubtMs: this.#doubtMs,
       waitMs: durable?.timeoutMs ?? connector.access.settings.failover.fenceTimeoutMs,
       waitsForResync: !options.hasTimeout,
       hasDoubts: () => this.#doubted.some(isUnsettled),
       forbidden: this.#forbidden,
+      onUnmarked: this.#reportUnmarked,
       onReset: (error) => this.#reset(error),
     })
     if (!channel.isChecking) this.#firstReset.resolve()
     const { end } = socket
     socket.end = (...args: unknown[]) => {
       const endSocket = (): void => void Reflect.apply(end, socket, args)
-      if (connector.isDisconnecting) channel.disconnect(endSocket)
-      else endSocket()
+      if (connector.isDisconnecting) {
+        // ioredis then treats later commands as it does after the end of the socket.
+        Object.assign(socket, { writable: false })
+        channel.disconnect(endSocket)
+      } else endSocket()
       return socket
     }
-    const stopFlushing = flushAtExit(() => channel.finish())
+    const stopFlushing = flushAtExit(() => channel.exit())
     const stopWatching = connector.watch.onChange(() => {
       if (channel.backlog.first) nextTick(channel.advance)
     })
@@ -219,16 +238,17 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
   lost(isRestUnexecuted: boolean): (command: Sendable) => Tracking {
     const channel = this.#channel
     const states = new Map<Sendable, Tracking>()
+    const { redis, connector, delivery, clock } = this.#parts
+    const isEnding = redis.isEnding && connector.isDisconnecting
+    channel?.releaseReplies(isEnding)
     this.#channel = undefined
     this.#release()
     this.#firstReset?.resolve()
-    const { redis, connector, delivery, clock } = this.#parts
     const { scripts } = connector.watch.facts
     const overwritten = channel?.hazards.overwrittenAt()
     const history = channel?.server?.history
     const entries = [...(channel?.backlog ?? [])]
     const sent: Entry[] = []
-    const isEnding = redis.isEnding && connector.isDisconnecting
     // A transaction can run behind a failed batch: see `Marker.opening()`.
     const lastMulti = entries.findLastIndex(({ route }) => route === 'multi')
     this.#marker.receipts.connectionLost()
@@ -239,6 +259,11 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
       if (channel && history) command.waited = { history, ms: channel.waitedMs(entry, clock.now()) }
       const isRewound = !isRestUnexecuted && channel?.isRewound(entry) === true
       const isSent = isRewound || (route !== undefined && (hasReply || !isRestUnexecuted))
+      if (isSent) sent.push(entry)
+      if (isSent && (route === 'unmarked' || (channel?.lacksMarker && earlier === undefined))) {
+        states.set(command, this.#lostUnmarked(entry))
+        continue
+      }
       const isUnmarked = entry.unbatched !== undefined || (route === 'plain' && sendsMessage(entry))
       // XREAD from `$` would skip the entries that have been added since.
       const isTracked = isUnmarked ? hasReply || kind === 'blocking' : latestEntryIds(command).length === 0
@@ -254,15 +279,15 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
         const positions = [overwritten?.get(entry), earlier?.overwrittenAt].filter((each) => each !== undefined)
         command.doubt = doubt && positions.length > 0 ? { ...doubt, overwrittenAt: Math.min(...positions) } : doubt
       }
-      if (isSent) sent.push(entry)
       if (isSent && !hasReply) {
         const mayRunLate = isRewound || route === 'multi' || route === 'alone'
         this.#marker.isContested ||= mayRunLate
         if (mayRunLate || entry.restriction === 'must-block') this.#oldConnections.lost(entry.unbatched?.pop)
-        if (isPop(entry) && !channel?.hasEndedPromptly) this.#reportIfDropped(command)
+        if (isPop(entry) && !channel?.closing.hasEndedPromptly) this.#reportIfDropped(command)
         if (kind === 'read' && isTracked && blocks(command)) delivery().tally.count('resent', command)
       }
-      states.set(command, isSent ? (isTracked ? 'tracked' : 'untracked') : 'unsent')
+      const obeysRule = hasOwnRule(command) && command.doubt?.reply?.isFinal !== true
+      states.set(command, isSent ? (isTracked && !obeysRule ? 'tracked' : 'untracked') : 'unsent')
     }
     // The next connection loads the scripts when it opens, and a command that is recovered from the marker does not run there.
     noteLoadedScripts(sent, scripts)
@@ -278,6 +303,16 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
       const end = transactionOf(command)?.end
       return (end && states.get(end)) ?? states.get(command) ?? 'untracked'
     }
+  }
+
+  /** Without the marker, Delivery decides as for a client that has none. Only a reply that needs no replica is kept. */
+  #lostUnmarked(entry: Entry): Tracking {
+    const { state, kind, ticket, reply } = entry
+    const command: Doubted = entry.command
+    if (state !== 'replied' || ticket > 0 || kind === 'member' || kind === 'read') return 'untracked'
+    if (isRefusal(reply)) return 'unsent'
+    command.doubt = { ...doubtOf(entry, undefined, undefined), reply: { value: reply, isFinal: true } }
+    return 'tracked'
   }
 
   answered(): readonly Sendable[] {
@@ -302,6 +337,12 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
   findUnsent(reply: Promise<unknown>): Sendable | undefined {
     const entry = this.#channel?.backlog.find(reply)
     return entry?.isWaiting && entry.kind !== 'direct' && !this.#channel?.isRewound(entry) ? entry.command : undefined
+  }
+
+  /** The error for the write with this promise, if the master has executed it and too few replicas have confirmed it. */
+  unconfirmedError(reply: Promise<unknown>, timeoutMs: number): Error | undefined {
+    const entry = this.#channel?.backlog.find(reply)
+    return entry && this.#channel?.unconfirmedError(entry, timeoutMs)
   }
 
   waitFacts(): PolicyWaitFacts | undefined {
@@ -347,8 +388,9 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
     if (typeof resend !== 'function' && saidOf(resend, command) === undefined) command.resend = 'none'
   }
 
-  #noteDatabase(command: Sendable): void {
+  #noteSession(command: Sendable, channel: Channel): void {
     const { name } = specOf(command)
+    if (name === 'quit') channel.closing.begin()
     const index = name === 'select' ? indexOf(command.args) : name === 'reset' ? 0 : undefined
     if (index !== undefined) this.#marker.databases.add(index)
   }
@@ -361,8 +403,16 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
   readonly #forbidden = (cause: Error): Error =>
     markerForbidden(patternFor(this.#marker.prefix), this.#parts.options.durable !== undefined, cause)
 
+  readonly #reportUnmarked = (cause: Error): void => {
+    if (this.protection.hasMarker)
+      this.protection.setMarkerRefusal(explainUnmarked(patternFor(this.#marker.prefix), cause))
+  }
+
   #reset(cause: Error | undefined): void {
-    const error = cause && obstacleOf(cause) === 'forbidden' ? this.#forbidden(cause) : undefined
+    const error =
+      cause && obstacleOf(cause) === 'forbidden' && !this.#parts.options.isPreferred
+        ? this.#forbidden(cause)
+        : undefined
     if (error) this.#firstReset?.reject(error)
     else this.#firstReset?.resolve()
     if (error && !this.#hasReportedPermissions) this.#parts.redis.emitError(error)

@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto'
 import { causeOf, refusalOf } from '../delivery/retry/refusal.js'
-import { encodeCommand, encodeWord } from '../server/exchange.js'
+import { encodeCommand, encodeWord, isDenied } from '../server/exchange.js'
 import { type HistoryPoint, isSuccessor, type ReplicationInfo } from '../server/replication.js'
 import { DONE, missingAfter, progressOf } from '../writes/marker-evidence.js'
 import type { HoldingList } from './holding-list.js'
@@ -221,6 +221,11 @@ export class Marker {
     return encode('zadd', this.key, 'xx', 'incr', 0, LINK)
   }
 
+  /** Removes a key that a refused reset has created, perhaps without an expiry. Servers without PEXPIRE often lack DEL too. */
+  removal(): string {
+    return encode('zrem', this.key, LINK, DONE)
+  }
+
   /** The commands that delete the key everywhere. They can leave the connection in another database. */
   deletion(): readonly string[] {
     const del = encode('del', this.key)
@@ -265,7 +270,7 @@ export const readProgress = (score: unknown, stored?: unknown, receipts: readonl
  * - `moved`: it is not the master.
  * - `not-now`: it has too few replicas, or is busy with a script.
  * - `full`: it has reached `maxmemory` or cannot write to its disk, but may accept some commands on their own.
- * - `forbidden`: the user may not use the marker.
+ * - `forbidden`: the user may not use the marker, or the server lacks a command for it.
  * - `broken`: any other reason, which waiting does not remove.
  */
 type Obstacle = 'moved' | 'not-now' | 'full' | 'forbidden' | 'broken'
@@ -276,7 +281,7 @@ export const obstacleOf = (error: Error): Obstacle => {
   if (message.startsWith('BUSY ')) return 'not-now'
   // Redis 6.2 puts the place in a script before the message.
   if (/(?:^|: -)(?:OOM|MISCONF) /.test(message)) return 'full'
-  return refusalOf(causeOf(error)) ?? (message.startsWith('NOPERM ') ? 'forbidden' : 'broken')
+  return refusalOf(causeOf(error)) ?? (isDenied(causeOf(error)) ? 'forbidden' : 'broken')
 }
 
 export const isError = (reply: unknown): reply is Error => reply instanceof Error

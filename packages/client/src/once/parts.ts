@@ -1,5 +1,6 @@
 import type { Clock } from '../base/clock.js'
 import type { Delivery } from '../delivery/delivery.js'
+import type { ProtectionState } from '../delivery/protection.js'
 import type { Session } from '../session/session.js'
 import type { Backlog } from './backlog.js'
 import type { Hazards } from './hazards.js'
@@ -19,6 +20,9 @@ export interface ClientParts extends RecorderParts {
   readonly hiddenKeys: HiddenKeys
   /** `undefined` without the option `durable`. */
   readonly durable: Durability | undefined
+  /** Whether writes go on with less protection where the replicas or the marker cannot be had. */
+  readonly isPreferred: boolean
+  readonly protection: ProtectionState
   /** The limit for a write that may have been executed, and for every write of a durable client. */
   readonly doubtMs: number
   /** The limit for the other writes. */
@@ -31,6 +35,8 @@ export interface ClientParts extends RecorderParts {
   readonly hasDoubts: () => boolean
   /** Makes the error for a marker that the user may not use. */
   readonly forbidden: (cause: Error) => Error
+  /** Reports that a write goes without the marker, which the server has refused with this error. */
+  readonly onUnmarked: (cause: Error) => void
   /** Called after each reset of the marker, with its error. */
   readonly onReset: (error: Error | undefined) => void
 }

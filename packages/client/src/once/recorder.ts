@@ -270,9 +270,10 @@ export class Recorder {
     const { command, call, data, kind } = entry
     const script = definedScriptOf(command) && this.scriptOf(command)
     if (asksScriptCache(command) && !this.scriptOf(command)) this.#lastByHash = entry.sequence
-    if (!script || (kind === 'read' && this.#loaded.has(script))) this.#wire.add(data)
+    const mayMiss = kind === 'read' || entry.route === 'unmarked'
+    if (!script || (mayMiss && this.#loaded.has(script))) this.#wire.add(data)
     else {
-      if (kind === 'read' && hasValidKeys(command)) this.#loaded.add(script)
+      if (mayMiss && hasValidKeys(command)) this.#loaded.add(script)
       this.#wire.add(`*${call.args.length + 1}\r\n${EVAL}${encodeWord(script.source)}`)
       this.#wire.add(afterScript(entry))
     }

@@ -1,4 +1,5 @@
 import type { Clock } from '../base/clock.js'
+import type { ProtectionState, WaiverReason } from '../delivery/protection.js'
 import type { Round } from '../replication/replica-counter.js'
 import { type Cover, WAIT_SLICE_MS, WaitLoop } from '../replication/wait-loop.js'
 import { encodeCommand } from '../server/exchange.js'
@@ -15,13 +16,21 @@ const MAX_WAITS = 2
 /** A master that has stopped answering is sent no more rounds than this. */
 const MAX_OUTSTANDING = 24
 
+/** The time between two rounds during a waiver. A replica reports its offset once a second. */
+const PROBE_MS = 1250
+
+/** The same for a user without ROLE, whose round blocks the connection. */
+const BLOCKING_PROBE_MS = 5000
+
+/** By this time, a brief WAIT has timed out. */
+const POKE_MS = 5
+
 const always = (): boolean => true
 
 /** A round without a reply. */
 interface Outstanding {
-  readonly ticket: number
-  /** Whether it has a WAIT, which blocks the commands behind it. */
-  readonly blocks: boolean
+  /** For how long its WAIT can block the commands behind it; 0 if it has none. */
+  readonly blocksMs: number
   /** Whether it was sent in the middle of a burst. */
   isEarly: boolean
 }
@@ -40,7 +49,8 @@ export interface Durability {
 
 interface RoundsParts {
   readonly clock: Clock
-  readonly marker: Pick<Marker, 'key' | 'ttlMs'>
+  readonly marker: Pick<Marker, 'key' | 'ttlMs' | 'isInUse'>
+  readonly protection: Pick<ProtectionState, 'setWaiver'>
   /** Without it, every ticket counts as confirmed. */
   readonly durable: Durability | undefined
 }
@@ -59,12 +69,14 @@ interface RoundsEvents {
 export class Rounds extends WaitLoop {
   /** The replies of the rounds that are waiting for the replicas. */
   owed = 0
+  /** Defined while writes go on without the replicas. Rounds then only look for one that has caught up. */
+  waiver: WaiverReason | undefined
   readonly #wire: Wire
   readonly #parts: RoundsParts
   readonly #onMoved: (error: Error) => void
   /** Renewing the marker is a write that the server propagates, so the WAIT behind it covers all earlier ones. */
   readonly #cover: Cover
-  readonly #latency = new Latency()
+  #latency = new Latency()
   /** The last ticket that a WAIT has followed. */
   #asked = 0
   /** The last ticket of {@link issueBarrier}, which no write may pass. */
@@ -79,8 +91,9 @@ export class Rounds extends WaitLoop {
   /** Whether the last reminder for the oldest unconfirmed ticket has renewed the marker. */
   #hasRenewed = false
   #isFinishing = false
-  /** Called when a round has its reply. */
-  #afterRound: (() => void) | undefined
+  /** During a waiver, a replica that confirms this ticket has caught up. It is that of the round before the last. */
+  #recent = 0
+  #probed = 0
   /** Whether the marker could not be renewed, as on a full master, so that the replicas' own reports have to be awaited. */
   #isPolling = false
   /** A round that has failed at once is not repeated at once. */
@@ -105,11 +118,15 @@ export class Rounds extends WaitLoop {
     if (!parts.durable) this.confirmed = Number.POSITIVE_INFINITY
   }
 
+  /** The last ticket whose reply may be delivered. */
+  get released(): number {
+    return this.waiver ? Number.POSITIVE_INFINITY : this.confirmed
+  }
+
   /** Writes are held once the replicas are silent, because those that stay in the client can be rejected as not executed. */
   get allowsWrites(): boolean {
-    if (this.confirmed >= Math.max(this.#asked, this.#barrier)) return true
+    if (this.released >= Math.max(this.#asked, this.#barrier) || this.#isFinishing) return true
     if (this.shortage || this.#isPolling || this.confirmed < this.#barrier) return false
-    if (this.#isFinishing) return true
     const { clock, durable } = this.#parts
     const sharesWait = this.#latency.spacingMs > 0 && durable?.readsOffsets()
     return (sharesWait || this.#hasRoomForWait) && !this.#latency.isSilent(clock.now())
@@ -117,17 +134,24 @@ export class Rounds extends WaitLoop {
 
   /** Whether the replicas take so long that an independent read should not wait for an earlier write. */
   get isSlow(): boolean {
-    return this.confirmed < this.issued && this.#latency.isSlow(this.#parts.clock.now())
+    return this.released < this.issued && this.#latency.isSlow(this.#parts.clock.now())
   }
 
   /** When to call {@link maintain} again, even if nothing happens; `undefined` if every ticket is confirmed. */
   get intervalMs(): number | undefined {
-    return this.confirmed < this.issued ? this.#latency.intervalMs(this.#parts.clock.now()) : undefined
+    if (this.confirmed >= this.issued || this.waiver === 'wait-refused') return undefined
+    if (!this.waiver) return this.#latency.intervalMs(this.#parts.clock.now())
+    return this.#outstanding.length > 0 ? POKE_MS : PROBE_MS
+  }
+
+  /** The timeouts of the WAIT commands that may be blocking the connection, in their order. */
+  get blockingMs(): number[] {
+    return this.#outstanding.map(({ blocksMs }) => blocksMs).filter((ms) => ms > 0)
   }
 
   get #hasRoomForWait(): boolean {
     let waits = 0
-    for (const { blocks, isEarly } of this.#outstanding) waits += isEarly ? MAX_WAITS : Number(blocks)
+    for (const { blocksMs, isEarly } of this.#outstanding) waits += isEarly ? MAX_WAITS : Number(blocksMs > 0)
     return waits < MAX_WAITS
   }
 
@@ -143,6 +167,10 @@ export class Rounds extends WaitLoop {
     const { durable, clock } = this.#parts
     const now = clock.now()
     if (!durable || now < this.#notBefore) return
+    if (this.waiver) {
+      this.#probe(durable.readsOffsets(), now)
+      return
+    }
     const latency = this.#latency
     const isIdle = this.#outstanding.length === 0
     const isNew = this.issued > this.#asked
@@ -160,12 +188,37 @@ export class Rounds extends WaitLoop {
     }
   }
 
+  waive(reason: WaiverReason): void {
+    this.waiver = reason
+    this.shortage = undefined
+    this.#isPolling = false
+    this.#recent = this.#probed = this.issued
+    this.#parts.protection.setWaiver(reason)
+  }
+
+  endWaiver(): void {
+    this.waiver = undefined
+    this.#latency = new Latency()
+  }
+
+  #probe(readsOffsets: boolean, now: number): void {
+    if (this.waiver === 'wait-refused') return
+    const { length } = this.#outstanding
+    // An idle server notices the timeout of an earlier WAIT only at its next event.
+    const pokes = readsOffsets && length < MAX_OUTSTANDING && this.blockingMs.length > 0
+    const intervalMs = pokes ? POKE_MS : readsOffsets ? PROBE_MS : BLOCKING_PROBE_MS
+    if (now - this.#sentAt < intervalMs || (length > 0 && !pokes)) return
+    this.#recent = this.#probed
+    this.#probed = this.issued
+    this.#send(!readsOffsets, now)
+  }
+
   /**
    * After a partial resync, Nagle's algorithm holds a replica's answer back until the master sends it something. A write does that.
    * Another WAIT would too, but its own answer would be held in turn, so it is tried second.
    */
   #remind(now: number): void {
-    const isSecond = this.#hasRenewed || this.shortage !== undefined
+    const isSecond = this.#hasRenewed || this.shortage !== undefined || !this.#parts.marker.isInUse
     this.#remindedAt = now
     this.#hasRenewed = !isSecond
     if (!isSecond) {
@@ -180,22 +233,14 @@ export class Rounds extends WaitLoop {
    * one while the servers work on the other.
    */
   sendEarly(): void {
-    if (this.owed > 0 || this.issued - this.#asked < EARLY_BATCHES || this.#latency.spacingMs > 0) return
+    if (this.owed > 0 || this.waiver || this.issued - this.#asked < EARLY_BATCHES || this.#latency.spacingMs > 0) return
     if (this.allowsWrites) this.maintain(false)
     for (const round of this.#outstanding) round.isEarly = true
   }
 
-  /** The connection is about to end, so the rest of a burst does not wait for its first round. */
+  /** The connection is about to end, so no write is held for the replicas any more. */
   finish(): void {
-    this.#isFinishing ||= this.#outstanding[0]?.isEarly === true
-  }
-
-  /** Calls `then` once no write is waiting on the server behind a WAIT. */
-  afterBlockedWrites(then: () => void): void {
-    const round = this.#outstanding.find(({ blocks }) => blocks)
-    this.#afterRound = undefined
-    if (round && round.ticket < this.issued) this.#afterRound = () => this.afterBlockedWrites(then)
-    else then()
+    this.#isFinishing = true
   }
 
   /** No write waits any more, so the last count may be out of date by the next one. */
@@ -221,7 +266,7 @@ export class Rounds extends WaitLoop {
         : this.next((offset) => durable.look(offset), undefined, isOverdue)
     const isLoneLook = !asks && this.#outstanding.length === 0
     this.owed += commands.length
-    this.#outstanding.push({ ticket, blocks: asks, isEarly: false })
+    this.#outstanding.push({ blocksMs: asks ? ms : 0, isEarly: false })
     this.#sentAt = now
     if (asks) {
       latency.asked(ticket, now)
@@ -236,11 +281,15 @@ export class Rounds extends WaitLoop {
         const { error, isPremature } = read(replies)
         this.owed -= commands.length
         this.#outstanding.shift()
+        if (this.waiver) {
+          this.shortage = undefined
+          if (this.confirmed >= this.#recent) this.endWaiver()
+        }
         if (this.confirmed > confirmed) this.#hasRenewed = false
+        if (this.confirmed > confirmed && !this.waiver) this.#parts.protection.setWaiver(undefined)
         this.#needsMore = this.confirmed < ticket && !isPremature
         latency.confirmed(this.confirmed, clock.now())
         if (isLoneLook) latency.looked(clock.now() - now)
-        this.#afterRound?.()
         if (error && obstacleOf(error) === 'moved') {
           this.shortage = shortage
           this.#onMoved(error)

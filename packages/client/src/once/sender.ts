@@ -14,7 +14,7 @@ import { parseInfo } from '../server/info.js'
 import type { ReplicationInfo } from '../server/replication.js'
 import { membersOf, type Transaction, transactionOf } from '../session/transactions.js'
 import { Chain } from './chain.js'
-import { judge, mayBeUnserved, type Verdict } from './doubt.js'
+import { hasOwnRule, judge, mayBeUnserved, type Verdict } from './doubt.js'
 import {
   type Doubt,
   Entry,
@@ -193,6 +193,22 @@ export class Sender {
     return this.#parts.obstacles.mayWrite && !this.#parts.rounds.shortage && !this.mayBeOvertaken
   }
 
+  /**
+   * Whether a write or a message goes without the marker. Nothing is retried after a connection has been ended, so that one
+   * does not wait for a reset.
+   */
+  goesUnmarked(writes: boolean): boolean {
+    const { chain } = this
+    if (chain.refusal) return chain.isGivenUp || !writes
+    return this.#isFinishing && chain.link === undefined && this.#batches.length === 0
+  }
+
+  /** Whether such a command may be sent now. */
+  isOpenUnmarked(writes: boolean): boolean {
+    const { obstacles, rounds } = this.#parts
+    return obstacles.mayWrite && !this.mayBeOvertaken && (!writes || rounds.allowsWrites)
+  }
+
   /** Whether a batch may be sent. One that `writes` also waits until the replicas have the earlier ones. */
   isOpen(writes: boolean): boolean {
     const { obstacles, rounds } = this.#parts
@@ -202,7 +218,6 @@ export class Sender {
   /** The connection is about to end, so there will be no time for a small window to grow, or to wait for a flush. */
   finish(): void {
     this.#isFinishing = true
-    this.chain.finish()
     this.#window = MAX_BATCHES
   }
 
@@ -222,6 +237,23 @@ export class Sender {
     if (entry.restriction === 'no-script') recorder.guards.noteReply(entry, reply)
     // A read behind a failed batch has not seen its writes.
     if (backlog.epoch === epoch || entry.kind === 'message') this.#setResult(entry, reply, 0)
+  }
+
+  /** Sends a write or a message as it is. Delivery retries it if the server refuses it, as for a client without a marker. */
+  sendUnmarked(entry: Entry): void {
+    const { wire, rounds, recorder } = this.#parts
+    const { kind, command } = entry
+    this.begin([entry], 'unmarked')
+    if (kind === 'blocking') this.#exclusive = entry
+    const ticket = kind === 'write' ? rounds.issue() : 0
+    recorder.addUnscripted(entry)
+    const take = ([reply]: readonly unknown[]): void => {
+      if (reply === null && kind === 'blocking') entry.setReply(null)
+      // A script can fail after a write, whereas any other command that the server refuses has changed nothing.
+      else if (isTemporary(reply) && !specOf(command).runsScript) entry.setReply(reply)
+      else entry.setReply(reply, kind === 'blocking' ? rounds.issue() : ticket)
+    }
+    wire.request('', 1, take, () => wantsText(command))
   }
 
   /** Sends writes, and the reads between them, as one unit. */
@@ -449,10 +481,15 @@ export class Sender {
       backlog.cursor = entry.next
     }
     const last = entries.at(-1) as Entry
+    if (route === 'unmarked' && last.kind !== 'message') this.#reportUnmarked()
     if (route !== 'plain' || sendsMessage(last)) this.chain.beforeWrite(this.server?.history)
     if (route === 'alone' || isSuspect(last.command)) this.#exclusive = last
     if (route === 'alone') last.unbatched = { markedBefore: this.chain.marked, offset: undefined, isMarked: false }
     recorder.evaluating((entries[0] as Entry).command)
+  }
+
+  #reportUnmarked(): void {
+    if (this.chain.isGivenUp) this.#parts.onUnmarked(this.chain.refusal as Error)
   }
 
   /** Updates the marker behind a write on the route `alone`. ROLE comes first, because a pause would hold it up otherwise. */
@@ -525,7 +562,10 @@ export class Sender {
   }
 
   ticketForRead(command: Sendable, reply: unknown): number {
-    return this.isDurableRead(command) && hasData(reply) ? this.#parts.rounds.issueForRead() : 0
+    if (!this.isDurableRead(command) || !hasData(reply)) return 0
+    // Only a write makes WAIT cover what other clients have written.
+    this.#reportUnmarked()
+    return this.chain.isGivenUp ? 0 : this.#parts.rounds.issueForRead()
   }
 
   /** `ticket` is that of the entry's batch. */
@@ -577,6 +617,15 @@ export class Sender {
 
   // Entries in doubt
 
+  /** Settles an entry in doubt by the marker, which it resets if need be. Returns `false` if the entry has to wait. */
+  consult(entry: Entry): boolean {
+    if (this.chain.ensureLinked()) this.resolve(entry)
+    else if (!this.chain.isGivenUp) return false
+    else if (entry.kind === 'read') this.resolveWithoutMarker(entry)
+    else this.reject(entry, undecided(entry.command.name, 'marker-refused'))
+    return true
+  }
+
   /** Consults the marker, if it is linked, about an entry in doubt. */
   resolve(entry: Entry): void {
     if (this.#applyVerdict(entry) === 'repeat') this.#renumber(entry)
@@ -596,6 +645,8 @@ export class Sender {
       reportPop(this.#parts, command)
       verdict = { type: 'repeat' }
     }
+    // The call's own rule has allowed a retry, or the command would have been rejected with its connection.
+    if (hasOwnRule(command) && (verdict.type === 'unknown' || verdict.type === 'executed')) verdict = { type: 'repeat' }
     const ticket = kind === 'message' || (kind === 'read' && !this.isDurableRead(command)) ? 0 : link.ticket
     entry.requeue()
     switch (verdict.type) {
@@ -672,7 +723,7 @@ export class Sender {
 
   /** The server has refused the marker or a write. The waiting writes are rejected unless that can pass. */
   refused(error: Error): void {
-    const { delivery, forbidden, backlog, obstacles } = this.#parts
+    const { delivery, forbidden, isPreferred, backlog, obstacles } = this.#parts
     const obstacle = obstacleOf(error)
     const isPassing = obstacle === 'moved' || obstacle === 'not-now'
     const { cursor } = backlog
@@ -682,9 +733,11 @@ export class Sender {
     }
     obstacles.hasMoved ||= obstacle === 'moved'
     obstacles.setRefusal(isPassing ? error : undefined)
+    // An old server finds a syntax error in the marker's commands.
+    if (obstacle === 'forbidden' || (obstacle === 'broken' && isPreferred)) this.chain.refused(error)
     const failure = obstacle === 'forbidden' ? forbidden(error) : error
-    for (const entry of isPassing ? [] : backlog) {
-      if (!entry.isWaiting) continue
+    for (const entry of isPassing || this.chain.isGivenUp ? [] : backlog) {
+      if (!entry.isWaiting || (entry.state === 'queued' && entry.kind === 'message' && this.chain.refusal)) continue
       if (!isWrite(entry)) this.resolveWithoutMarker(entry)
       else if (obstacle === 'full' && entry.state === 'queued') entry.restriction = 'no-marker'
       else this.reject(entry, withOutcome(failure, this.mayHaveBeenExecuted(entry)))

@@ -156,7 +156,9 @@ export class Transactions {
     if (open?.isDoomed) this.#sendUnmarked({ ...unit, members: [] }, 'plain', INVALID)
     else if (open?.isUnguarded && isWatched) this.#answer(pending, null)
     else if (!writes && !kinds.includes('message')) this.#stepReads(unit)
-    else if (hazards.holds(exec)) return false
+    else if (sender.goesUnmarked(writes)) {
+      if (sender.isOpenUnmarked(writes)) this.#sendUnmarked(unit, 'unmarked')
+    } else if (hazards.holds(exec)) return false
     else if (exec.restriction === 'no-marker') {
       if (first === backlog.first && sender.allowsUnmarkedWrite) this.#sendUnmarked(unit, 'alone')
     } else if (sender.isOpen(writes)) {
@@ -312,7 +314,7 @@ export class Transactions {
   }
 
   /** Sends a transaction as it is. `extra` is one more command. */
-  #sendUnmarked(unit: Unit, route: 'plain' | 'alone', extra = ''): void {
+  #sendUnmarked(unit: Unit, route: 'plain' | 'alone' | 'unmarked', extra = ''): void {
     const { pending, members, isWatched } = unit
     const { wire, backlog, marker, recorder, rounds } = this.#parts
     const { epoch } = backlog
@@ -324,6 +326,7 @@ export class Transactions {
     // A script can hide a refusal. With a write beside it, the server refuses the whole transaction.
     const isProbed = route === 'alone' && members.some(({ command }) => specOf(command).runsScript)
     const last = isProbed ? marker.renewal() : extra
+    const unmarkedTicket = route === 'unmarked' && this.#writes(unit) ? rounds.issue() : 0
     wire.request(last + EXEC, members.length + (last ? 3 : 2), (replies) => {
       if (backlog.epoch !== epoch) return
       const results = replies.at(-1)
@@ -333,7 +336,9 @@ export class Transactions {
       // The refusal has ended the application's WATCH, so a retry would not be guarded.
       if (refusal && isWatched) return this.#answer(pending, null)
       if (refusal) return this.#sender.retryLater(refusal)
-      const ticket = route === 'alone' ? rounds.issue() : this.#ticketForReads(members, results)
+      if (route === 'unmarked' && !Array.isArray(results)) recorder.forgetScripts()
+      const ownTicket = route === 'alone' ? rounds.issue() : Array.isArray(results) ? unmarkedTicket : 0
+      const ticket = ownTicket || this.#ticketForReads(members, results)
       this.#answer(pending, results, ticket, extra ? [] : replies.slice(1, members.length + 1))
       if (isError(replies[0]) && isMulti(pending[0] as Entry)) pending[0]?.setReply(replies[0])
       if (route === 'alone') this.#sender.addTrailer(exec)
@@ -379,9 +384,8 @@ export class Transactions {
     if (exec.state === 'in-doubt') {
       const { isRepeatable, reply, overwrittenAt } = exec.earlier ?? {}
       const needsMarker = !isRepeatable || reply !== undefined || overwrittenAt !== undefined
-      if (needsMarker && !this.#sender.chain.ensureLinked()) return false
-      if (needsMarker) this.#sender.resolve(exec)
-      else exec.requeue()
+      if (!needsMarker) exec.requeue()
+      else if (!this.#sender.consult(exec)) return false
       if (exec.isWaiting) {
         if (exec.kind === 'direct' || !transactionOf(exec.command)?.watch) return true
         // The keys were watched on another connection, so it cannot run here. The master that may have run it returns if this

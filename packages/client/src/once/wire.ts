@@ -61,13 +61,18 @@ export class Wire {
     const write = redis.takeSocket()
     this.#socket = socket
     // A reply can cause another request after the application has ended the socket.
-    this.#write = (data) => socket.writable && write(data)
+    this.#write = (data) => this.#isOpen && write(data)
     // ioredis has put its decoder first, so this runs after the replies of each packet.
     this.#socket.on('data', onReplies)
   }
 
   get isWritable(): boolean {
-    return this.#socket.writable && !this.#socket.readableEnded
+    return this.#isOpen && !this.#socket.readableEnded
+  }
+
+  /** `writable` cannot tell, because `disconnect()` turns that off for ioredis while the last commands are still sent. */
+  get #isOpen(): boolean {
+    return !this.#socket.writableEnded && !this.#socket.destroyed
   }
 
   /** Whether the client has ended the connection, and the server has not, so that it may still run what it has received. */

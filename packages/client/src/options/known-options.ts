@@ -82,7 +82,7 @@ const OURS: Readonly<Record<string, KnownOption>> = {
   timing: OPTIONAL,
   failover: OPTIONAL,
   resend: text(orOff(oneOf('none'), false)),
-  durable: BOOLEAN,
+  durable: { ...oneOf('preferred', true, false), kind: 'boolean' },
   marker: OPTIONAL,
   joinWrites: { ...BOOLEAN, byDefault: true },
   readFrom: text(OPTIONAL),

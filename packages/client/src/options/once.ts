@@ -4,6 +4,7 @@ import { type Check, type Group, group, millisecondsFrom, unlessFalse } from './
 import type { Values } from './layers.js'
 import { show } from './show.js'
 import { STANDALONE_HINT } from './standalone.js'
+import { isOff } from './text.js'
 
 /**
  * How many replicas must have a write. `'majority'` makes a majority of the data nodes together with the master. Both
@@ -11,7 +12,7 @@ import { STANDALONE_HINT } from './standalone.js'
  */
 export type ReplicaCount = number | 'majority' | 'all'
 
-/** The option `durable`: every write waits for replicas. It implies `resend: 'once'`. */
+/** The strict form of the option `durable`: every write waits for replicas. It implies `resend: 'once'`. */
 export interface Durability {
   /**
    * How many replicas must have a write before it is acknowledged.
@@ -45,6 +46,8 @@ type Complete<T> = { readonly [K in keyof T]-?: Exclude<T[K], undefined> }
 export interface ResolvedOnce {
   readonly marker: Complete<MarkerOptions>
   readonly durable: Complete<Durability> | undefined
+  /** Whether writes go on with less protection where the replicas or the marker cannot be had. */
+  readonly isPreferred: boolean
   /** Whether the application has set `durable.timeoutMs`, which a resync then does not extend. */
   readonly hasTimeout: boolean
 }
@@ -89,28 +92,60 @@ export const MARKER: Group<Complete<MarkerOptions>> = group<Complete<MarkerOptio
 })
 
 /** `undefined` if the option is off. */
-export const resolveDurable = (given: unknown): ResolvedOnce['durable'] => {
-  if (given === undefined || given === null || given === false) return undefined
-  if (given === true) return DURABLE.resolve(undefined)
+const resolveDurable = (given: unknown): ResolvedOnce['durable'] => {
+  if (given === false) return undefined
+  if (given === true || given === 'preferred') return DURABLE.resolve(undefined)
   if (typeof given === 'object' && !Array.isArray(given)) return DURABLE.resolve(given)
-  throw configError(`Expected durable to be true, false or an object, such as { replicas: 1 }, got ${show(given)}.`)
+  throw configError(
+    `Expected durable to be 'preferred', true, false or an object, such as { replicas: 1 }, got ${show(given)}.`,
+  )
 }
 
-const hasUnusedMarker = ({ marker, durable, resend }: Values): boolean =>
+const isGiven = (value: unknown): boolean => value !== undefined && value !== null
+
+/** The value of `durable` that is in force. The default yields to every option with which a program has asked for something else. */
+export const durableOf = (values: Values): unknown => {
+  const { durable, sentinels, Connector, role, resend, autoResendUnfulfilledCommands, failover } = values
+  if (isGiven(durable)) return durable
+  const isForMaster = isGiven(sentinels) && !Connector && (role ?? 'master') === 'master'
+  const hasOwnRetries =
+    isGiven(resend) || (autoResendUnfulfilledCommands !== undefined && !autoResendUnfulfilledCommands)
+  const { isolation } = Object(failover)
+  return isForMaster && !hasOwnRetries && isolation !== 'serve' && !isOff(isolation) ? 'preferred' : false
+}
+
+const hasUnusedMarker = (values: Values): boolean =>
   // A duplicate that turns `durable` off still inherits the marker's options.
-  Boolean(marker) && !durable && durable !== false && resend !== 'once'
+  Boolean(values.marker) &&
+  values.standalone !== true &&
+  !durableOf(values) &&
+  values.durable !== false &&
+  values.resend !== 'once'
 
 const UNUSED_MARKER = "The option marker has no effect without resend: 'once' or durable."
 
+/** The options that a client with a marker ignores. */
+const ignoredOptions = ({ resend, autoResendUnfulfilledCommands, joinWrites }: Values): string[] =>
+  [
+    (resend === 'none' || resend === false) && "resend: 'none'",
+    autoResendUnfulfilledCommands === false && 'autoResendUnfulfilledCommands: false',
+    joinWrites === false && 'joinWrites: false',
+  ].filter((option) => option !== false)
+
 /** Another `resend` is the off switch of `'once'`, so the marker's settings may stay beside it. */
-export const markerWarnings = (values: Values): string[] => (hasUnusedMarker(values) ? [UNUSED_MARKER] : [])
+export const markerWarnings = (values: Values): string[] => {
+  if (hasUnusedMarker(values)) return [UNUSED_MARKER]
+  const ignored = durableOf(values) && isGiven(values.sentinels) ? ignoredOptions(values) : []
+  return ignored.map((option) => `${option} has no effect on durable writes. Remove it, or set durable: false.`)
+}
 
 /** `undefined` for a client that uses no marker. `isAllowed` tells whether the client has sentinels or is standalone. */
 export const resolveOnce = (values: Values, isAllowed: boolean): ResolvedOnce | undefined => {
-  const durable = resolveDurable(values.durable)
+  const given = durableOf(values)
+  const durable = resolveDurable(given)
   const marker = MARKER.resolve(unlessFalse(values.marker))
   if (!durable && values.resend !== 'once') {
-    if (hasUnusedMarker(values) && (values.resend ?? undefined) === undefined) throw configError(UNUSED_MARKER)
+    if (hasUnusedMarker(values) && !isGiven(values.resend) && !isAllowed) throw configError(UNUSED_MARKER)
     return undefined
   }
   const option = durable ? 'The option durable' : "resend: 'once'"
@@ -123,5 +158,5 @@ export const resolveOnce = (values: Values, isAllowed: boolean): ResolvedOnce | 
   // A replica accepts no writes, so a duplicate that reads from one has no use for these options.
   return values.role === 'slave'
     ? undefined
-    : { marker, durable, hasTimeout: Object(values.durable).timeoutMs !== undefined }
+    : { marker, durable, isPreferred: given === 'preferred', hasTimeout: Object(given).timeoutMs !== undefined }
 }

@@ -10,7 +10,7 @@ import { CHECKED_NAMES, checkOption, type KnownOption, optionNamed } from './kno
 import { fillIn, type Layer, type Merged, merge, type Values } from './layers.js'
 import { checkNames } from './names.js'
 import { isUnset, nearNameHints } from './near-names.js'
-import { markerWarnings, resolveOnce } from './once.js'
+import { durableOf, markerWarnings, resolveOnce } from './once.js'
 import { overrideWarnings, stepsToUseUrl } from './overrides.js'
 import { plainProvenance, sentinelProvenance } from './provenance.js'
 import { resolveReads } from './reads.js'
@@ -268,7 +268,7 @@ const interpret = (settings: Settings, env: Environment): Resolved => {
     timing: TIMING.resolve(unlessFalse(values.timing)),
     hasRoleTimeout: Object(values.timing).roleTimeoutMs !== undefined,
     ...resolveFailover(values.failover),
-    resend: resolveResend(values.resend ?? (values.durable ? 'once' : undefined), values.maxRetriesPerRequest),
+    resend: resolveResend(values.resend ?? (durableOf(values) ? 'once' : undefined), values.maxRetriesPerRequest),
     once: resolveOnce(values, hasSentinels || isStandalone),
     reads: resolveReads(values, unquote(lookUp(env, VARIABLES.zone) ?? '')),
   }

@@ -240,14 +240,16 @@ export interface SwitchmasterOptions {
     | undefined
   /**
    * Which commands are retried if the connection is lost before their reply. See {@link Resend}. `false` is `'none'`.
-   * @default 'safe', or 'all' with `maxRetriesPerRequest: null`
+   * @default 'once' with `durable`; otherwise 'safe', or 'all' with `maxRetriesPerRequest: null`
    */
   readonly resend?: Resend | false | undefined
   /**
-   * Makes every write wait for replicas, and implies `resend: 'once'`. `true` requires one replica. See {@link Durability}.
-   * @default false
+   * Makes writes wait for a replica and run exactly once. `'preferred'` goes on with less protection where that cannot be had,
+   * and reports it. `true` and an object are strict: see {@link Durability}. `false` acknowledges a write as ioredis does.
+   * @default 'preferred' for a master that is found through sentinels, unless `resend`, `autoResendUnfulfilledCommands: false` or
+   * `failover.isolation: 'serve'` is set
    */
-  readonly durable?: boolean | Durability | undefined
+  readonly durable?: 'preferred' | boolean | Durability | undefined
   /** The marker key of `resend: 'once'`. See {@link MarkerOptions}. */
   readonly marker?: MarkerOptions | false | undefined
   /**

@@ -110,9 +110,9 @@ const convert = (option: string, { name, encoded = '' }: Parameter, from: string
   if (kind === 'number' && typeof value === 'string') {
     return fail(/time/i.test(option) ? 'a number of milliseconds, such as 5000' : 'a number')
   }
-  if (kind !== 'boolean' || typeof value === 'boolean') return value
+  if (kind !== 'boolean' || optionNamed(option).allows(value)) return value
   // ioredis takes any other text in `tls=` for the name of a TLS profile, and turns TLS on.
-  return name === 'tls' ? word : fail("'true' or 'false'")
+  return name === 'tls' ? word : fail(option === 'durable' ? "'preferred', 'true' or 'false'" : "'true' or 'false'")
 }
 
 const hintFor = ({ key }: Parameter, from: string): string => {

@@ -172,7 +172,7 @@ export const readVariables = (env: Environment): Variables => {
  *
  * @example
  * ```ts
- * const redis = new Redis({ ...optionsFromEnv(), keyPrefix: 'app:' }) // SWITCHMASTER_DURABLE=true makes it durable
+ * const redis = new Redis({ ...optionsFromEnv(), keyPrefix: 'app:' }) // SWITCHMASTER_DURABLE=true makes it strict
  * ```
  */
 export const optionsFromEnv = (

@@ -1,4 +1,5 @@
 import { type Meter, metrics } from '@opentelemetry/api'
+import type { ProtectionChangedEvent } from '../delivery/protection.js'
 import type { CacheMessage, CommandMessage, Fate } from '../delivery/tally.js'
 import type { OutageMessage, WritesBlockedMessage } from '../delivery/write-outage.js'
 import { listen } from '../listen.js'
@@ -15,6 +16,7 @@ const LEASE_STATES = ['expired', 'waived'] as const
  * | metric | kind | unit |
  * |---|---|---|
  * | `switchmaster.writes.blocked` | up-down counter, with `switchmaster.reason` | `{outage}` |
+ * | `switchmaster.protection.reduced` | up-down counter, with `switchmaster.reason` | `{client}` |
  * | `switchmaster.outage.duration` | histogram, with `switchmaster.reason` | `s` |
  * | `switchmaster.failovers` | counter, with `switchmaster.standing` | `{failover}` |
  * | `switchmaster.fence.duration` | histogram, with `switchmaster.reason` | `s` |
@@ -44,6 +46,10 @@ export const recordMetrics = (meter: Meter = metrics.getMeter('@switchmaster/cli
   const blocked = meter.createUpDownCounter('switchmaster.writes.blocked', {
     unit: '{outage}',
     description: 'Above 0 while the writes of a client wait or fail, and none succeeds.',
+  })
+  const reduced = meter.createUpDownCounter('switchmaster.protection.reduced', {
+    unit: '{client}',
+    description: 'Clients that protect their writes less than their options ask for.',
   })
   const outages = meter.createHistogram('switchmaster.outage.duration', {
     unit: 's',
@@ -120,6 +126,12 @@ export const recordMetrics = (meter: Meter = metrics.getMeter('@switchmaster/cli
   /** The last message of each topology whose writes are blocked. */
   const blockedTopologies = new Map<number, WritesBlockedMessage>()
 
+  /** One event for each client that is counted in `reduced`. */
+  const reductions: ProtectionChangedEvent[] = []
+
+  const countReduced = (change: number, event: Pick<ProtectionChangedEvent, 'masterName' | 'reason'>): void => {
+    if (event.reason) reduced.add(change, { ...attributesOf(event), 'switchmaster.reason': event.reason })
+  }
   const countBlocked = (change: number, event: Omit<WritesBlockedMessage, 'topologyId'> | undefined): void => {
     if (event?.reason) blocked.add(change, { ...attributesOf(event), 'switchmaster.reason': event.reason })
   }
@@ -164,6 +176,7 @@ export const recordMetrics = (meter: Meter = metrics.getMeter('@switchmaster/cli
         commands.add(0, { ...attributesOf(event), 'switchmaster.fate': fate })
       for (const state of LEASE_STATES) leaseStates.add(0, { ...attributesOf(event), 'switchmaster.state': state })
       countBlocked(0, { ...event, reason: 'connection' })
+      countReduced(0, { ...event, reason: 'no-replica' })
       reconnects.add(0, attributesOf(event))
       countLost(event, 0, 0)
       unreplicated.add(0, attributesOf(event))
@@ -185,6 +198,14 @@ export const recordMetrics = (meter: Meter = metrics.getMeter('@switchmaster/cli
       if (event.reason) blockedTopologies.set(event.topologyId, event)
       else blockedTopologies.delete(event.topologyId)
     },
+    'protection-changed'(event) {
+      const { masterName, previous } = event
+      // A reduction from before the recording began has not been counted.
+      const at = reductions.findIndex((each) => each.masterName === masterName && each.reason === previous.reason)
+      if (at >= 0) for (const ended of reductions.splice(at, 1)) countReduced(-1, ended)
+      countReduced(1, event)
+      if (event.reason) reductions.push(event)
+    },
     'writes-resumed': measureOutage,
     'writes-abandoned': measureOutage,
     'writes-lost'(event) {
@@ -203,5 +224,6 @@ export const recordMetrics = (meter: Meter = metrics.getMeter('@switchmaster/cli
     leases.reset()
     for (const event of blockedTopologies.values()) countBlocked(-1, event)
     blockedTopologies.clear()
+    for (const event of reductions.splice(0)) countReduced(-1, event)
   }
 }

@@ -2,6 +2,7 @@ import { checkSeeds } from '../options/address.js'
 import { meaningOf } from '../options/group.js'
 import { KIND_OF_OPTION, OWN_NAMES, optionNamed } from '../options/known-options.js'
 import { isValues } from '../options/names.js'
+import { durableOf } from '../options/once.js'
 import { resolve } from '../options/resolve.js'
 import { IN_CLEAR } from '../options/secrets.js'
 import { show } from '../options/show.js'
@@ -100,7 +101,7 @@ const overlay = (name: string, below: unknown, above: unknown): unknown => {
 
 /** An application that was written for ioredis expects every command to be retried. `durable` has its own rule. */
 const withResend = (options: Members, ofUrl: Members): Members =>
-  (ofUrl.resend ?? options.resend) === undefined && !(ofUrl.durable ?? options.durable)
+  (ofUrl.resend ?? options.resend) === undefined && !durableOf({ ...options, ...ofUrl })
     ? { ...options, resend: 'all' }
     : options
 

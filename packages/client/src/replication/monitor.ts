@@ -5,8 +5,8 @@ import type { Sighting } from '../server/sightings.js'
 import { type Count, countReplicas } from './count.js'
 import { type KnownReplica, KnownReplicas } from './known-replicas.js'
 import type { MonitorParts, NodeClient } from './parts.js'
-import { maySucceed, type Standing } from './promotable.js'
-import { confirmedOffset, standingsOf } from './replicas.js'
+import { maySucceed, priorityAllowsPromotion, type Standing } from './promotable.js'
+import { confirmedOffset, NOT_ASKED, standingsOf } from './replicas.js'
 import { Resync } from './resync.js'
 import { Sampler, type Subscriber } from './sampler.js'
 import { SelfReports } from './self-reports.js'
@@ -48,6 +48,12 @@ export class ReplicationMonitor {
   /** Whether the far side of a partition could promote a replica. */
   get hasSuccessor(): boolean {
     return this.replicas.some(maySucceed)
+  }
+
+  /** Whether one of these replicas could be promoted, now or once the sentinels have found it. */
+  mayPromoteOneOf(connected: readonly ConnectedReplica[]): boolean {
+    const standings = standingsOf(this.replicas, connected, () => NOT_ASKED)
+    return standings.some(({ offset, priority }) => offset !== undefined && priorityAllowsPromotion(priority))
   }
 
   /** Whether the write lease has expired, so that no count of replicas makes a write durable. */

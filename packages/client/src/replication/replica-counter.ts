@@ -127,7 +127,7 @@ export class ReplicaCounter {
       return result
     }
     const unidentified = (reply: unknown): Count | Error => {
-      if (reply instanceof Error) return reply
+      if (reply instanceof Error) return this.#waitFailed(reply)
       if (this.#client) warnWithoutRole()
       const reached = Number(reply)
       const isEverywhere = (): boolean => reached >= this.#known.filter(({ isGone }) => !isGone).length
@@ -145,7 +145,7 @@ export class ReplicaCounter {
       read: (replies) => {
         const waited = replies.at(-2)
         this.#lastRole = undefined
-        if (waited instanceof Error) return waited
+        if (waited instanceof Error) return this.#waitFailed(waited)
         const error = replies.find((reply) => reply instanceof Error)
         if (error) return this.#isRoleDenied(error) ? unidentified(waited) : error
         const after = parseMasterRole(replies.at(-1))
@@ -245,6 +245,11 @@ export class ReplicaCounter {
 
   get #known(): readonly KnownReplica[] {
     return this.#client?.watch.replication.replicas ?? []
+  }
+
+  #waitFailed(error: Error): Error {
+    this.permissions.note('wait', error)
+    return error
   }
 
   #isRoleDenied(error: Error): boolean {

@@ -67,7 +67,7 @@ export const standingsOf = (
   return standings
 }
 
-const NOT_ASKED: SelfReport = { runId: undefined, priority: undefined }
+export const NOT_ASKED: SelfReport = { runId: undefined, priority: undefined }
 
 /** The offset that every promotable replica has acknowledged; -1 if one of them is not connected, or there is none. */
 export const confirmedOffset = (known: readonly KnownReplica[], connected: readonly Connected[]): number => {

@@ -85,8 +85,13 @@ export type Answer =
 export type MasterAnswer = Extract<Answer, { type: 'master' }>
 
 /** To lead a failover, a sentinel needs its quorum, and a majority of those that it lists and itself. */
-export const neededToLead = ({ sentinels, quorum }: Pick<MasterAnswer, 'sentinels' | 'quorum'>): number =>
-  Math.max(quorum, Math.floor((sentinels.length + 1) / 2) + 1)
+export const neededToLead = ({
+  sentinels,
+  quorum,
+}: {
+  readonly sentinels: { readonly length: number }
+  readonly quorum: number
+}): number => Math.max(quorum, Math.floor((sentinels.length + 1) / 2) + 1)
 
 /** Maps an address that Sentinel tells to one that can be reached from here (ioredis' `natMap`). */
 export type Translate = (address: Address) => Address
@@ -101,6 +106,33 @@ export const masterQuestion = (name: string): readonly [command: string, ...args
 export const readMaster = (reply: Reply | undefined, translate: Translate): Address => {
   const [host, port] = asStrings(reply?.[1])
   return translate(toAddress(host, port))
+}
+
+/** A sentinel's last contact with a master that it neither suspects nor is replacing. */
+export interface Ping {
+  readonly master: Address
+  /** The time since the master's last reply. */
+  readonly silentMs: number
+  /** If this many sentinels keep the master, the others are too few for a failover. Of three, that is a majority. */
+  readonly enough: number
+}
+
+export const pingQuestion = (name: string): readonly [command: string, ...args: string[]] => [
+  'SENTINEL',
+  'MASTER',
+  name,
+]
+
+/** Reads the reply to {@link pingQuestion}. Throws unless it describes a master. */
+export const readPing = (reply: Reply | undefined, translate: Translate): Ping | undefined => {
+  const record = asRecord(reply?.[1])
+  if (doubtIn(record) || record['role-reported'] !== 'master') return undefined
+  const others = toNumber(record['num-other-sentinels'])
+  return {
+    master: translate(toAddress(record.ip, record.port)),
+    silentMs: Number(record['last-ok-ping-reply']),
+    enough: others + 2 - neededToLead({ sentinels: { length: others }, quorum: toNumber(record.quorum) }),
+  }
 }
 
 /** One request to a sentinel, all in one round trip. */

@@ -78,6 +78,9 @@ export const followingReplicas = (info: Fields): ConnectedReplica[] =>
     Object.fromEntries(Object.entries(info).filter(([, value]) => /,state=online,.*,lag=[01]\b/.test(value))),
   )
 
+/** A master counts its good replicas only if it has `min-replicas-to-write`. */
+export const hasMinimumOfReplicas = (info: Fields): boolean => 'min_slaves_good_slaves' in info
+
 /** A master's reply to ROLE. It lists only the replicas that are online. */
 export interface MasterRole {
   readonly offset: number

@@ -21,6 +21,7 @@ import { Announcer, TIME_PASSED } from './announcer.js'
 import { isDeciding, witnessOf } from './believe.js'
 import { Followers } from './followers.js'
 import { MasterFacts } from './master-facts.js'
+import { MasterPings } from './master-pings.js'
 import { observationOf } from './observe.js'
 import { PeerContacts } from './peer-contacts.js'
 import { candidatesToAsk } from './pending.js'
@@ -100,6 +101,7 @@ export class MasterWatch {
   readonly #replicas = new ReplicaLists()
   readonly #suspicions = new Suspicions()
   readonly #votes: SentinelVotes
+  readonly #pings: MasterPings
   readonly #peerContacts = new PeerContacts()
   /** Whether a majority of the sentinels has named the master since it last changed. */
   #wasAgreed = false
@@ -136,6 +138,7 @@ export class MasterWatch {
       suspects: (sentinel, master) => this.#suspicions.isHeldBy(sentinel, master, world.clock.now()),
       answered: () => this.lease.answered(),
     })
+    this.#pings = new MasterPings({ name, clock: world.clock, sentinels })
     this.lease = new WriteLease({
       clock: world.clock,
       policy,
@@ -242,6 +245,18 @@ export class MasterWatch {
     if (rulesOut(enough + unreached, (sentinel) => this.#sentinels.contactWith(sentinel))) return false
     // A sentinel that this process has never reached may be beyond a partition. One that reaches its peers can tell.
     return !(unreached > 0 && rulesOut(1, (sentinel) => this.#peerContacts.of(sentinel)))
+  }
+
+  /**
+   * Whether enough sentinels have heard from the master since this time, and nothing points to a failover. It must be
+   * called repeatedly, because the calls ask the sentinels.
+   */
+  keepsMaster(since: number): boolean {
+    const { master } = this
+    if (!master || this.#isMasterNew || this.isFailingOver || this.isFenced || this.lease.status !== 'valid')
+      return false
+    const isHeard = this.#pings.isHeardSince(master, Math.max(since, this.switchedAt), [...this.#state.views.keys()])
+    return isHeard && !this.mayHaveFailedOver(this.#world.clock.now())
   }
 
   /** Asks the sentinels if {@link mayHaveFailedOver} is about to need that. Their heartbeats usually suffice. */

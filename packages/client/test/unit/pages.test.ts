@@ -94,7 +94,7 @@ describe('the table of client options', () => {
       standalone: 'standalone' in resolve(['redis://a'], {}, () => ''),
       timing,
       resend,
-      durable: inPod.once?.durable ?? false,
+      durable: inPod.once?.isPreferred && 'preferred',
       marker: MARKER.resolve(undefined),
       joinWrites,
       credentials,

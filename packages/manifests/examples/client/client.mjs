@@ -3,7 +3,7 @@ import { Redis } from '@switchmaster/client'
 
 // The addresses and passwords come from the environment of the pod. A cluster without passwords has no users either.
 const users = process.env.REDIS_PASSWORD ? { username: 'program', sentinelUsername: 'listener' } : {}
-const redis = new Redis({ durable: true, ...users })
+const redis = new Redis(users)
 redis.on('error', (error) => console.log(`error: ${error.message}`))
 
 const { topology } = redis

@@ -194,6 +194,12 @@ groups:
           )
         labels: { severity: warning }
         annotations: { summary: A new master may lack the last writes that were acknowledged to an application. }
+      # A restart of the only replica is over within this time.
+      - alert: RedisWriteProtectionReduced
+        expr: sum by (namespace, switchmaster_master_name) (switchmaster_protection_reduced) > 0
+        for: 5m
+        labels: { severity: warning }
+        annotations: { summary: An application writes without a replica or without its marker. Its log gives the reason. }
       - alert: RedisWriteLeaseWaived
         expr: |
           sum by (namespace, switchmaster_master_name) (switchmaster_lease_state{switchmaster_state="waived"}) > 0

@@ -5,7 +5,14 @@ import { wrongAddressAnnounced } from './checks/announced.js'
 import { backlogSmall } from './checks/backlog.js'
 import { clocksApart, tilt } from './checks/clocks.js'
 import { downAfterLong, downAfterShort, forkSlow } from './checks/down-after.js'
-import { durableAtRisk, durableEvicted, durableLacksReplicas, durableNeedsAll, markerDenied } from './checks/durable.js'
+import {
+  durableAtRisk,
+  durableEvicted,
+  durableLacksReplicas,
+  durableNeedsAll,
+  markerDenied,
+  protectionReduced,
+} from './checks/durable.js'
 import { electionDenied, peerAuthFails } from './checks/election.js'
 import { chainedReplica, replicaUnlinked, secondMaster, strayReplica, wrongRole } from './checks/following.js'
 import { failoverTimeoutShort, replicaBufferSmall } from './checks/full-copy.js'
@@ -81,6 +88,7 @@ export const CHECKS: readonly Check[] = [
   commandsRenamed,
   minReplicas,
   replicaWritable,
+  protectionReduced,
   durableNeedsAll,
   durableAtRisk,
   durableEvicted,

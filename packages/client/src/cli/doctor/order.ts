@@ -10,6 +10,7 @@ const CAUSES: Readonly<Record<string, readonly string[]>> = {
   'failure-stops-writes': ['replica-gone', 'sentinel-gone', 'sentinel-cannot-reach'],
   'no-replica': ['sentinel-cannot-reach'],
   'no-spare-sentinel': ['sentinel-gone'],
+  'protection-reduced': MISSING_REPLICAS,
   'quorum-too-high': ['sentinel-gone'],
   'replica-unlinked': ['masterauth-missing', 'masterauth-rejected'],
 }

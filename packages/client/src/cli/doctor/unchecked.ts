@@ -91,7 +91,7 @@ const GAPS: Readonly<Record<string, Gap>> = {
       ? 'The addresses do not show which servers share a machine.'
       : 'Whether servers with different addresses share a machine, as pods and virtual machines can.',
   durable: ({ once }) =>
-    !once?.durable && 'If the application is durable, set SWITCHMASTER_DURABLE=true for doctor too.',
+    once?.isPreferred === true && 'If the application sets durable, set SWITCHMASTER_DURABLE for doctor too.',
   'hook-listener': onSentinels(
     ({ watches }) => watches !== undefined && hasFailoverHook(watches) === undefined,
     'The predictions assume no failover hook. Finding its listener needs CLIENT LIST, which is not available',

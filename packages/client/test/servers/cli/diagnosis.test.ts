@@ -2,7 +2,10 @@ import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
 import { type LocalCluster, type LocalNode, startLocal } from '../../../../e2e/src/index.js'
 import { diagnosis, switchmaster } from './switchmaster.js'
 
-const HEALTHY = { downAfterMs: 5000, config: { appendonly: 'yes', 'min-replicas-to-write': '1' } }
+const HEALTHY = {
+  downAfterMs: 5000,
+  config: { appendonly: 'yes', appendfsync: 'always', 'min-replicas-to-write': '1' },
+}
 
 let redis: LocalCluster
 beforeAll(async () => {

@@ -4,7 +4,7 @@ import { type LocalNode, published, startLocal } from '../../../../e2e/src/index
 import { cure, finds } from './curing.js'
 import { diagnosis } from './switchmaster.js'
 
-const HEALTHY = { appendonly: 'yes', 'min-replicas-to-write': '1' }
+const HEALTHY = { appendonly: 'yes', appendfsync: 'always', 'min-replicas-to-write': '1' }
 
 /** An address of this machine that is none of loopback's, as other machines would see it. */
 const outside = (): string => {
@@ -21,7 +21,7 @@ describe.concurrent('switchmaster doctor, on addresses that lead nowhere', () =>
     await using redis = await startLocal({
       replicas: 1,
       sentinels: 3,
-      config: { appendonly: 'yes' },
+      config: { appendonly: 'yes', appendfsync: 'always' },
       downAfterMs: 2500,
       sentinelConfig,
     })

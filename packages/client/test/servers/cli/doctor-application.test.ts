@@ -13,7 +13,14 @@ it('doctor passes the server scripts for a durable application', async () => {
 })
 
 it("doctor's commands make a cluster fit for a durable application", async () => {
-  const config = { ...HEALTHY, appendonly: 'no', save: '3600 1', maxmemory: '1gb', 'maxmemory-policy': 'allkeys-lru' }
+  const config = {
+    ...HEALTHY,
+    appendonly: 'no',
+    appendfsync: 'everysec',
+    save: '3600 1',
+    maxmemory: '1gb',
+    'maxmemory-policy': 'allkeys-lru',
+  }
   await using redis = await startLocal({ ...CLUSTER, config })
   for (const [index, node] of redis.nodes.entries()) {
     await redis.command(node, 'CONFIG', 'SET', 'replica-priority', 100 + index)
@@ -30,6 +37,15 @@ it("doctor's commands make a cluster fit for a durable application", async () =>
   for (const node of redis.nodes) await redis.command(node, 'CONFIG', 'SET', 'appendfsync', 'always')
   await settled(env, [])
   expect(await redis.command(redis.master, 'DBSIZE')).toBe(0)
+})
+
+it("doctor's commands give the default client its full protection back", async () => {
+  await using redis = await startLocal(CLUSTER)
+  for (const node of redis.nodes) await redis.command(node, 'ACL', 'SETUSER', 'default', '-zadd', '-wait')
+  const findings = (await findingsOf(redis.env)).filter(({ code }) => code === 'protection-reduced')
+  expect(findings).toHaveLength(3)
+  await follow(findings, redis.env)
+  await settled(redis.env, [])
 })
 
 it('doctor finds a node that has failed to store its role', async (ctx) => {

@@ -8,7 +8,7 @@ import { type LocalCluster, type LocalNode, published, startLocal } from '../../
 import { cure, finds } from './curing.js'
 import { loneMaster } from './lone-master.js'
 
-const HEALTHY = { appendonly: 'yes', 'min-replicas-to-write': '1' }
+const HEALTHY = { appendonly: 'yes', appendfsync: 'always', 'min-replicas-to-write': '1' }
 
 /** The same server, which says that it is of another version: the last digit differs. */
 const otherVersion = (folder: string): string => {
@@ -151,7 +151,7 @@ describe.concurrent('the commands that doctor prints', () => {
     await using redis = await startLocal({
       replicas: 0,
       sentinels: 3,
-      config: { appendonly: 'yes' },
+      config: { appendonly: 'yes', appendfsync: 'always' },
       downAfterMs: 2500,
     })
     await using spare = await loneMaster({ redisServer: otherVersion(redis.folder) })

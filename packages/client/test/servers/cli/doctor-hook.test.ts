@@ -8,7 +8,7 @@ import { switchmaster } from './switchmaster.js'
 const HOOK = fileURLToPath(new URL('../../../../manifests/kustomize/base/scripts/failover-hook.sh', import.meta.url))
 
 it("doctor finds the hook's missing commands and channels, and its command grants them", async () => {
-  const config = { appendonly: 'yes', 'min-replicas-to-write': '1' }
+  const config = { appendonly: 'yes', appendfsync: 'always', 'min-replicas-to-write': '1' }
   await using redis = await startLocal({ hooks: true, config, downAfterMs: 2500 })
   const user = ['SETUSER', 'sentinel', 'on', '>secret', 'resetchannels']
   for (const node of redis.nodes) await redis.command(node, 'ACL', ...user, ...aclRules(SENTINEL), '+client|setname')

@@ -6,7 +6,7 @@ import { next } from '../support.js'
 import { cure, finds } from './curing.js'
 import { diagnosis } from './switchmaster.js'
 
-const HEALTHY = { appendonly: 'yes', 'min-replicas-to-write': '1' }
+const HEALTHY = { appendonly: 'yes', appendfsync: 'always', 'min-replicas-to-write': '1' }
 const MB = 1_000_000
 
 /** Writes so much to the master in each second, until it is disposed of. */

@@ -7,7 +7,7 @@ import { type LocalCluster, type LocalNode, startLocal } from '../../../../e2e/s
 import { rulesOf } from '../credentials/acl-page.js'
 import { diagnosis, switchmaster } from './switchmaster.js'
 
-const HEALTHY = { appendonly: 'yes', 'min-replicas-to-write': '1' }
+const HEALTHY = { appendonly: 'yes', appendfsync: 'always', 'min-replicas-to-write': '1' }
 
 const infoOf = async (redis: LocalCluster, node: LocalNode, name: string): Promise<string> =>
   new RegExp(`^${name}:(.*?)\\r?$`, 'm').exec(String(await redis.command(node, 'INFO')))?.[1] ?? ''

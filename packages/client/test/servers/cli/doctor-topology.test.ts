@@ -6,7 +6,7 @@ import { type LocalCluster, type LocalNode, published, startLocal } from '../../
 import { loneMaster } from './lone-master.js'
 import { diagnosis } from './switchmaster.js'
 
-const HEALTHY = { appendonly: 'yes', 'min-replicas-to-write': '1' }
+const HEALTHY = { appendonly: 'yes', appendfsync: 'always', 'min-replicas-to-write': '1' }
 
 const follow = (redis: LocalCluster, node: LocalNode, master: { host: string; port: number }): Promise<unknown> =>
   redis.command(node, 'REPLICAOF', master.host, master.port)

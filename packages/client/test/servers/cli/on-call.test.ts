@@ -25,7 +25,7 @@ const shellOn = (redis: LocalCluster, sentinel: LocalNode, cwd: string) => {
 }
 
 it('who follows the page at night finds the cause, and has the service back', async () => {
-  const config = { appendonly: 'yes', 'min-replicas-to-write': '1' }
+  const config = { appendonly: 'yes', appendfsync: 'always', 'min-replicas-to-write': '1' }
   const passwords = { password: 'pw', sentinelPassword: 'pw' }
   await using redis = await startLocal({ replicas: 2, sentinels: 3, downAfterMs: 2500, config, ...passwords })
   const cwd = mkdtempSync(join(tmpdir(), 'on-call-'))
@@ -89,7 +89,7 @@ const BREAKING: Readonly<Record<string, (redis: LocalCluster) => Promise<unknown
 }
 
 it.each(Object.entries(BREAKING))('doctor finds the cause of %s that the page names', async (error, breakIt) => {
-  const config = { appendonly: 'yes', 'min-replicas-to-write': '1' }
+  const config = { appendonly: 'yes', appendfsync: 'always', 'min-replicas-to-write': '1' }
   await using redis = await startLocal({ replicas: 2, sentinels: 3, config })
   await breakIt(redis)
   const refused = () => redis.command(redis.master, 'SET', 'key', 'value').then(() => '', String)

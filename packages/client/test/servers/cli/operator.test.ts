@@ -3,7 +3,7 @@ import { type LocalCluster, type LocalNode, startLocal } from '../../../../e2e/s
 import { type Going, going } from '../../../../e2e/test/local/going.js'
 import { MAIN, switchmaster } from './switchmaster.js'
 
-const HEALTHY = { appendonly: 'yes', 'min-replicas-to-write': '1' }
+const HEALTHY = { appendonly: 'yes', appendfsync: 'always', 'min-replicas-to-write': '1' }
 
 const started = (env: Readonly<Record<string, string>>, ...args: string[]): Going => going([MAIN, ...args], { env })
 

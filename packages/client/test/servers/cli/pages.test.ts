@@ -31,7 +31,12 @@ const looks = commands.filter((command) => LOOKING.test(command))
 describe('what the pages have a reader type', () => {
   let redis: LocalCluster
   beforeAll(async () => {
-    redis = await startLocal({ replicas: 2, sentinels: 3, downAfterMs: 5000, config: { appendonly: 'yes' } })
+    redis = await startLocal({
+      replicas: 2,
+      sentinels: 3,
+      downAfterMs: 5000,
+      config: { appendonly: 'yes', appendfsync: 'always' },
+    })
   })
   afterAll(() => redis?.close())
 

@@ -6,7 +6,7 @@ import { diagnosis, switchmaster } from './switchmaster.js'
 
 it('a backup tool that the sentinels remember on port 0 counts for nothing', async () => {
   await using cluster = await startLocal({
-    config: { appendonly: 'yes', 'min-replicas-to-write': '1' },
+    config: { appendonly: 'yes', appendfsync: 'always', 'min-replicas-to-write': '1' },
     downAfterMs: 2500,
   })
   // This is what a sentinel saves if it polls the master during redis-cli --rdb.

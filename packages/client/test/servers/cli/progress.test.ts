@@ -15,6 +15,7 @@ beforeEach((ctx) => {
 const start = async (): Promise<LocalCluster> => {
   const config = {
     appendonly: 'yes',
+    appendfsync: 'always',
     'min-replicas-to-write': '1',
     'repl-diskless-sync': 'yes',
     rdbcompression: 'no',

@@ -67,7 +67,7 @@ it('a password that nobody asks for is no obstacle', async () => {
 it('one user name for both sides of a URL', async () => {
   const [first] = cluster.sentinels
   const url = `redis+sentinel://default:data-secret@${first?.host}:${first?.port}/${cluster.masterName}/2`
-  await using redis = new Redis(url, { sentinelPassword: 'watch-secret' })
+  await using redis = new Redis(url, { sentinelPassword: 'watch-secret', durable: false })
   await redis.set('by-url', '1')
   expect(String(await cluster.command(cluster.master, 'INFO', 'keyspace'))).toMatch(/db2:keys=1,/)
 })

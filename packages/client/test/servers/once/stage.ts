@@ -20,6 +20,9 @@ export const piped = async (pipeline: ReturnType<Redis['pipeline']>): Promise<un
 /** A script cannot take this many arguments, so a transaction with them is sent inside MULTI. */
 export const MANY_VALUES = Array(7000).fill('x')
 
+/** Takes back the modes that the helpers of these tests set. */
+export const DEFAULT_MODE: Options = { durable: undefined, resend: undefined }
+
 export const EXECUTED = 'REPLY_LOST executed'
 export const UNKNOWN = 'UNCERTAIN_WRITE unknown'
 

@@ -15,7 +15,7 @@ export interface Finding {
 }
 
 /** Settings with which `doctor` has nothing to report. */
-export const HEALTHY = { appendonly: 'yes', 'min-replicas-to-write': '1' }
+export const HEALTHY = { appendonly: 'yes', appendfsync: 'always', 'min-replicas-to-write': '1' }
 
 export const findingsOf = async (env: Env, ...flags: string[]): Promise<readonly Finding[]> => {
   const { stdout, stderr } = await switchmaster(env, 'doctor', '--json', '--timeout', '6000', ...flags)

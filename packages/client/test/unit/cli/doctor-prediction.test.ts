@@ -337,6 +337,32 @@ describe('a durable application', () => {
   })
 })
 
+describe('an application with the default', () => {
+  const problemsWith = (layout: Layout): readonly string[] => {
+    const observation = cluster({ durable: 1, every: SUPERVISED, ...layout })
+    return problemsIn(diagnose({ ...observation, once: { ...observation.once, isPreferred: true } }))
+  }
+  const plain = { ...SUPERVISED, ...needs(0) }
+  const denied = { marker: { prefix: 'once:', isKeyDenied: true, denied: ['ZADD'], deniedForReplies: [] } }
+
+  it('has no problem on the recommended servers, nor with eviction', () => {
+    const evicting = { info: { ...SUPERVISED.info, maxmemory: '9000000', maxmemory_policy: 'volatile-lru' } }
+    expect([problemsWith({}), problemsWith({ every: evicting })]).toEqual([[], []])
+  })
+
+  it('goes on writing after the loss of its only replica', () => {
+    expect(problemsWith({ nodes: [1, 2], every: plain })).not.toContain('failure-stops-writes')
+  })
+
+  it.each<[string, Layout]>([
+    ['no replica', { nodes: [1], every: plain }],
+    ['a denied marker', { node: { 1: { examined: denied } } }],
+  ])('has reduced protection with %s, and its writes do not fail', (_, layout) => {
+    const problems = problemsWith(layout).filter((code) => /protection|marker|durable/.test(code))
+    expect(problems).toEqual(['protection-reduced'])
+  })
+})
+
 describe('a restart', () => {
   const noFile = { info: { aof_enabled: '0' } }
   const rejected = { examined: { rejectedBy: [{ host: '10.0.0.1', port: 6379, reason: 'WRONGPASS' }] } }

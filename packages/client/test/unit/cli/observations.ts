@@ -16,7 +16,9 @@ export const HOST = '10.0.0.1'
 /** These servers share one host, so the checks that need several, or `durable`, are left to doctor-prediction.test.ts. */
 export const CHECKS = ALL_CHECKS.filter(
   ({ code }) =>
-    !/^(failure-stops-writes|no-spare-sentinel|outcome-unknown|single-host|durable-.*|supervisor-missing)$/.test(code),
+    !/^(failure-stops-writes|no-spare-sentinel|outcome-unknown|single-host|durable-.*|protection-reduced|supervisor-missing)$/.test(
+      code,
+    ),
 )
 
 export const unreached = (layer: Layer, reason = 'for a reason'): Unreached => ({ type: 'unreached', layer, reason })

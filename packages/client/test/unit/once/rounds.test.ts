@@ -24,7 +24,8 @@ const setUp = ({ readsOffsets = true } = {}) => {
     wire as unknown as Wire,
     {
       clock: { now: () => now, after: () => () => {} },
-      marker: { key: 'marker', ttlMs: 500 },
+      marker: { key: 'marker', ttlMs: 500, isInUse: true },
+      protection: { setWaiver: () => {} },
       durable: {
         timeoutMs: 1000,
         readsOffsets: () => readsOffsets,

@@ -54,7 +54,7 @@ describe('a URL', () => {
     for (const read of bothWays('redis+sentinel://a/m?resend=none&readFrom=replica&joinWrites=false')) {
       expect(read()).toMatchObject({ resend: 'none', reads: { from: 'replica' }, joinWrites: false })
     }
-    for (const read of bothWays('redis+sentinel://a/m?maxRetriesPerRequest=null')) {
+    for (const read of bothWays('redis+sentinel://a/m?maxRetriesPerRequest=null&durable=false')) {
       expect(read()).toMatchObject({ resend: 'all' })
     }
   })

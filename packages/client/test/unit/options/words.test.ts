@@ -83,8 +83,8 @@ it.each(['TRUE', '1', 'yes', 'On', 'enabled'])('%s turns a feature on everywhere
 
 it('keeps a 0 that is a valid limit, and takes an empty parameter for unset', () => {
   expect(optionsFromEnv({ SWITCHMASTER_READS_MAX_LAG_BYTES: '0' })).toEqual({ reads: { maxLagBytes: 0 } })
-  expect(sentinelIn({}, 'redis+sentinel://s?durable=').once).toBeUndefined()
-  expect(sentinelIn({}, 'redis+sentinel://s?durable').once).toBeDefined()
+  expect(sentinelIn({}, 'redis+sentinel://s?durable=').once?.isPreferred).toBe(true)
+  expect(sentinelIn({}, 'redis+sentinel://s?durable').once?.isPreferred).toBe(false)
 })
 
 it('warns of a comment that has become part of a name', () => {

@@ -77,6 +77,7 @@ it('every counter is there from the beginning, with each of its attributes', () 
     'switchmaster.lease.state expired 0',
     'switchmaster.lease.state waived 0',
     'switchmaster.writes.blocked connection 0',
+    'switchmaster.protection.reduced no-replica 0',
     'switchmaster.reconnects 0',
     'switchmaster.writes.lost at_least 0',
     'switchmaster.writes.lost at_most 0',
@@ -196,4 +197,24 @@ it('blocked writes are counted by reason, and the count returns to 0 whenever th
   stop()
   stop()
   expect(sums['blocked connection']).toBe(0)
+})
+
+it('counts the clients with reduced protection, and only those that it has seen begin', () => {
+  const totals = new Map<unknown, number>()
+  const createUpDownCounter = (name: string) => ({
+    add: (value: number, { 'switchmaster.reason': reason }: Attributes) =>
+      name === 'switchmaster.protection.reduced' && totals.set(reason, (totals.get(reason) ?? 0) + value),
+  })
+  const other = () => ({})
+  const meter = { createUpDownCounter, createCounter: other, createHistogram: other, createGauge: other }
+  const stop = recordMetrics(meter as unknown as Meter)
+  const change = (from: string | null, reason: string | null) =>
+    channel('switchmaster:protection-changed').publish({ masterName: 'mymaster', previous: { reason: from }, reason })
+  change('no-replica', null)
+  change(null, 'marker-refused')
+  change(null, 'marker-refused')
+  change('marker-refused', 'replicas-silent')
+  expect(Object.fromEntries(totals)).toEqual({ 'marker-refused': 1, 'replicas-silent': 1 })
+  stop()
+  expect([...totals.values()]).toEqual([0, 0])
 })

@@ -99,7 +99,9 @@ it("keeps the variables where the application's option of that name means someth
 })
 
 it.each([
-  [[{ sentinels }], {}, 'all'],
+  [[{ sentinels }], {}, 'once'],
+  [[{ sentinels, role: 'slave' }], {}, 'all'],
+  [[{ sentinels }], { failover: { isolation: 'serve' } }, 'all'],
   [[{ sentinels }], { durable: { replicas: 1 } }, 'once'],
   [[{ sentinels, durable: { replicas: 1 } }], {}, 'once'],
   [['redis+sentinel://s1?durable=true'], {}, 'once'],
@@ -142,7 +144,7 @@ it('reports a value of restartScans that is not a boolean', () => {
 it("reads ioredis' own switches as ioredis does, and adds no default that conflicts with a URL", () => {
   expect(adapted([{ sentinels, lazyConnect: 'false', durable: 'false' }])).toMatchObject({
     ioredis: { lazyConnect: true },
-    resend: 'all',
+    resend: 'once',
   })
   expect(adapted(['redis+sentinel://s1/main/3?resend=safe'], { db: 2 }).warnings).toBeUndefined()
 })

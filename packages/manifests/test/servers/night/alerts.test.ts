@@ -148,6 +148,12 @@ const FAULTS: ReadonlyArray<readonly [alertAndSeverity: string, when: string, af
     STEP_S,
     { ...REPORTED, [reports('unknown-history')]: 'rising' },
   ],
+  [
+    'RedisWriteProtectionReduced warning',
+    'a client has reduced protection',
+    300 + STEP_S,
+    { 'switchmaster_protection_reduced{namespace="shop",switchmaster_reason="no-replica"}': 'rising' },
+  ],
   ['RedisWriteLeaseWaived warning', 'a lease is waived', STEP_S, { [lease('waived')]: 'rising' }],
   ['RedisBackupTooOld warning', 'the last good one is 27 hours old', 300, { [LAST_GOOD]: -27 * HOUR_S }],
   [

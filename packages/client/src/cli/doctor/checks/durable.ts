@@ -1,26 +1,87 @@
 import { formatAddress } from '../../../base/address.js'
 import { patternFor } from '../../../once/names.js'
 import { numberIn } from '../../../server/info.js'
+import type { Observation } from '../../cluster/observation.js'
 import { masterNode, possibleMasters } from '../../cluster/standing.js'
-import { type Check, outsideFailover } from '../check.js'
-import { confirmersBeside, describeShortfall, followersOf, isAmong, shortfallOf } from '../prediction/durability.js'
+import { type Case, type Check, outsideFailover } from '../check.js'
+import {
+  confirmersBeside,
+  describeShortfall,
+  followersOf,
+  isAmong,
+  isStrictOn,
+  shortfallOf,
+} from '../prediction/durability.js'
 import { predict } from '../prediction/predict.js'
+
+/** The master, if it has too few replicas for durable writes and these either stop or go on there. */
+const lackingReplicas = (observation: Observation, isStrict: boolean): Case[] => {
+  const master = masterNode(observation)
+  // Without INFO, the master's replicas are unknown.
+  if (master?.word.info.role === undefined || isStrictOn(observation, master) !== isStrict) return []
+  const followers = followersOf(observation, master)
+  // `writes-refused` reports a master with a minimum that has no replica.
+  if (isStrict && observation.once?.isPreferred && followers.length === 0) return []
+  const shortfall = shortfallOf(observation, master, followers)
+  const { host, port } = master
+  return shortfall ? [{ host, port, found: describeShortfall(shortfall, 'the master has') }] : []
+}
+
+/** The nodes that deny the marker, or a command for durable writes. */
+const denyingMarker = (observation: Observation): Case[] =>
+  possibleMasters(observation).flatMap(({ host, port, word }) => {
+    const marker = word.examined?.marker
+    if (!marker?.denied.length) return []
+    const { prefix, denied, isKeyDenied } = marker
+    // Redis refuses a further pattern for a user who has all keys.
+    const rights = [
+      ...(isKeyDenied ? [`~${patternFor(prefix)}`] : []),
+      ...denied.map((name) => `+${name.toLowerCase()}`),
+    ]
+    const found = `The user may not ${isKeyDenied ? `use the keys ${patternFor(prefix)}` : `call ${denied.join(', ')}`}.`
+    return [{ host, port, found, values: { rights } }]
+  })
+
+const RECONNECT = {
+  cure: 'Restart or reconnect the missing replicas, or add some. Show those that are connected:',
+  command: 'redis-cli -h {host} -p {port} INFO replication',
+} as const
+
+const GRANT = {
+  cure: 'Set marker.prefix to one that the user may write, or grant the permissions:',
+  command: 'redis-cli -h {host} -p {port} ACL SETUSER {user} {rights}',
+} as const
 
 export const durableLacksReplicas: Check = {
   code: 'durable-lacks-replicas',
   trigger: "The master has fewer connected replicas that count than the application's `durable` requires.",
   severity: 'critical',
   means: 'Durable writes fail now.',
-  cure: 'Restart or reconnect the missing replicas, or add some. Show those that are connected:',
-  command: 'redis-cli -h {host} -p {port} INFO replication',
+  ...RECONNECT,
+  find: outsideFailover((observation) => lackingReplicas(observation, true)),
+}
+
+export const protectionReduced: Check = {
+  code: 'protection-reduced',
+  trigger:
+    "With `durable: 'preferred'`, the master has no connected replica that counts, or a node denies a user of `doctor` " +
+    'who may write the marker key or `WAIT`.',
+  severity: 'warning',
+  means: 'Writes go on without a replica, and a failover can lose them.',
+  ...RECONNECT,
+  variants: {
+    denied: {
+      when: 'If the marker or WAIT is denied',
+      means:
+        'Without the marker, a lost connection leaves writes uncertain. Without WAIT, a failover can lose acknowledged writes.',
+      ...GRANT,
+    },
+  },
   find: outsideFailover((observation) => {
-    const master = masterNode(observation)
-    // Without INFO, the master's replicas are unknown.
-    if (master?.word.info.role === undefined) return []
-    const shortfall = shortfallOf(observation, master, followersOf(observation, master))
-    return shortfall
-      ? [{ host: master.host, port: master.port, found: describeShortfall(shortfall, 'the master has') }]
-      : []
+    if (!observation.once?.isPreferred) return []
+    const mayWrite = masterNode(observation)?.word.examined?.probe?.write.type !== 'denied'
+    const denials = mayWrite ? denyingMarker(observation) : []
+    return [...lackingReplicas(observation, false), ...denials.map((one) => ({ ...one, variant: 'denied' }))]
   }),
 }
 
@@ -81,37 +142,26 @@ export const durableAtRisk: Check = {
 export const markerDenied: Check = {
   code: 'marker-denied',
   trigger:
-    "The application has `durable` or `resend: 'once'`, and the master or a promotable replica denies the user of " +
+    "The application has a strict `durable` or `resend: 'once'`, and the master or a promotable replica denies the user of " +
     '`doctor` the marker key, or a command for it.',
   severity: 'critical',
   means: "While this node is the master, writes with durable or resend: 'once' fail with MARKER_NOT_PERMITTED.",
-  cure: 'Set marker.prefix to one that the user may write, or grant the permissions:',
-  command: 'redis-cli -h {host} -p {port} ACL SETUSER {user} {rights}',
-  find: (observation) =>
-    possibleMasters(observation).flatMap(({ host, port, word }) => {
-      const marker = word.examined?.marker
-      if (!marker?.denied.length) return []
-      const { prefix, denied, isKeyDenied } = marker
-      // Redis refuses a further pattern for a user who has all keys.
-      const rights = [
-        ...(isKeyDenied ? [`~${patternFor(prefix)}`] : []),
-        ...denied.map((name) => `+${name.toLowerCase()}`),
-      ]
-      const found = `The user may not ${isKeyDenied ? `use the keys ${patternFor(prefix)}` : `call ${denied.join(', ')}`}.`
-      return [{ host, port, found, values: { rights } }]
-    }),
+  ...GRANT,
+  find: (observation) => (observation.once?.isPreferred ? [] : denyingMarker(observation)),
 }
 
 export const durableEvicted: Check = {
   code: 'durable-evicted',
-  trigger: 'The application is durable, and the master or a promotable replica has `maxmemory` and an eviction policy.',
+  trigger:
+    'The application has a strict `durable`, and the master or a promotable replica has `maxmemory` and an eviction policy.',
   severity: 'warning',
   means: 'A full master deletes keys that were written durably, and the marker that records which writes have run.',
   cure: 'Let a full master refuse writes instead, on every node and in redis.conf:',
   command: 'redis-cli -h {host} -p {port} CONFIG SET maxmemory-policy noeviction',
   scope: 'every node',
   find: (observation) =>
-    (observation.once?.durable ? possibleMasters(observation) : [])
+    // With the default, an eviction policy is the operator's choice for a cache.
+    (observation.once?.durable && !observation.once.isPreferred ? possibleMasters(observation) : [])
       .filter(({ word: { info } }) => (numberIn(info, 'maxmemory') ?? 0) > 0 && info.maxmemory_policy !== 'noeviction')
       .map(({ host, port, word }) => ({ host, port, found: `maxmemory-policy is ${word.info.maxmemory_policy}.` })),
 }

@@ -2,7 +2,7 @@ import { type Address, formatAddress, sameAddress } from '../../../base/address.
 import { type Count, countReplicas, replicasFor } from '../../../replication/count.js'
 import { preferredAmong, priorityAllowsPromotion, type Standing } from '../../../replication/promotable.js'
 import { numberIn } from '../../../server/info.js'
-import { connectedReplicas } from '../../../server/replication.js'
+import { connectedReplicas, hasMinimumOfReplicas } from '../../../server/replication.js'
 import { answering, isDown, type NodeWord, type Observation, recordsOf } from '../../cluster/observation.js'
 import { replicasOf } from '../../cluster/standing.js'
 import type { IsLost } from './election.js'
@@ -51,6 +51,13 @@ const standingsOf = (
       offset: isAmong(followers, address) ? 0 : undefined,
     }))
 
+/** Whether the application's writes stop on this master if too few replicas confirm them. */
+export const isStrictOn = (observation: Observation, master: Address): boolean => {
+  const { durable, isPreferred } = observation.once ?? {}
+  const info = answering(observation).find((node) => sameAddress(node, master))?.word.info
+  return durable !== undefined && (!isPreferred || hasMinimumOfReplicas(info ?? {}))
+}
+
 /** The client's own count of confirmations, if it is too low for the application's durable writes. */
 export const shortfallOf = (
   observation: Observation,
@@ -75,7 +82,9 @@ export const lackOfConfirmations = (
   followers: readonly Address[],
   isLost: IsLost,
 ): Obstacle[] => {
-  const shortfall = shortfallOf(observation, master, followers, isLost)
+  // A master with a minimum refuses writes by itself once it has no replica at all, which is an obstacle of its own.
+  const isCovered = observation.once?.isPreferred && followers.length === 0
+  const shortfall = isStrictOn(observation, master) && !isCovered && shortfallOf(observation, master, followers, isLost)
   return shortfall ? [{ cause: 'durable', reason: describeShortfall(shortfall, 'the master would have') }] : []
 }
 

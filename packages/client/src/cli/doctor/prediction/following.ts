@@ -2,6 +2,7 @@ import { sameAddress } from '../../../base/address.js'
 import { replicasFor } from '../../../replication/count.js'
 import { numberIn } from '../../../server/info.js'
 import { addressOf, type NodeWord } from '../../cluster/observation.js'
+import { isStrictOn } from './durability.js'
 import {
   canLinkTo,
   canResync,
@@ -29,7 +30,7 @@ export interface Following {
 
 /** How long a new master waits until Sentinel has given it the replicas that writes need. */
 export const followingOf = (candidate: Replica, { observation, leader, replicas }: Promotion): Following => {
-  const [word, durable] = [wordOf(candidate), observation.once?.durable]
+  const [word, durable] = [wordOf(candidate), isStrictOn(observation, candidate) && observation.once?.durable]
   const priorities = replicas.map((replica) => ({ priority: priorityOf(replica) }))
   const needed = Math.max(
     word ? minReplicasOf(word).atLeast : 0,

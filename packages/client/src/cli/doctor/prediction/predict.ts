@@ -69,7 +69,7 @@ export const withMaster = (observation: Observation, master: Master, isLost: IsL
   const followers = online.filter((replica) => !isLost(replica))
   const obstacles = [
     ...(master.word.examined?.probe?.write.type === 'refused' ? [REFUSING] : []),
-    ...(master.word.examined?.marker?.denied.length ? [NO_MARKER] : []),
+    ...(master.word.examined?.marker?.denied.length && !observation.once?.isPreferred ? [NO_MARKER] : []),
     ...(watching(observation).every(isLost) ? [NO_SENTINEL] : []),
     ...(followers.length < online.length ? lackOfReplicas(master, master.word, followers.length) : []),
     ...lackOfConfirmations(observation, master, followers, isLost),

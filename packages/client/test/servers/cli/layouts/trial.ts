@@ -40,7 +40,7 @@ export const doctorEnv = (servers: Servers, layout: Layout): Record<string, stri
     REDIS_SENTINELS: servers.sentinels.map(formatAddress).join(','),
     ...(layout.auth !== 'none' && { REDIS_PASSWORD: PASSWORD, REDIS_SENTINEL_PASSWORD: SENTINEL_PASSWORD }),
     ...(username && layout.doctorRunsAs === 'application' && { REDIS_USERNAME: username }),
-    ...(layout.durable && { SWITCHMASTER_DURABLE_REPLICAS: String(layout.durable) }),
+    ...(layout.durable ? { SWITCHMASTER_DURABLE_REPLICAS: String(layout.durable) } : { SWITCHMASTER_DURABLE: 'false' }),
   }
 }
 

@@ -82,7 +82,7 @@ export const DEFECTS: ReadonlyArray<Pick<Defect, 'name' | 'changes'> & { readonl
   {
     name: 'a reply does not wait for the replica',
     breaks: ['durable result'],
-    changes: [{ file: 'once/channel.js', replace: 'isLate ? 0 : rounds.confirmed', by: 'isLate ? 0 : rounds.issued' }],
+    changes: [{ file: 'once/channel.js', replace: 'isLate ? 0 : rounds.released', by: 'isLate ? 0 : rounds.issued' }],
   },
   {
     name: 'a rewind sends a command again that has its result',

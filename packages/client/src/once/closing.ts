@@ -1,0 +1,89 @@
+import type { Socket } from 'node:net'
+import { endWait, unblocking } from './end-wait.js'
+import { type Entry, isWrite } from './entry.js'
+import type { ConnectionParts } from './parts.js'
+import type { Sender } from './sender.js'
+import { isMulti } from './transactions.js'
+import { CLOSING_MS } from './waiver.js'
+
+/** A server that takes longer to end a connection was busy. */
+const PROMPT_END_MS = 100
+
+/** A server rounds the timeout of WAIT up to its next millisecond. */
+const TIMEOUT_SLACK_MS = 2
+
+/** An empty line is an event for the server, and needs no permission. */
+const WAKE_UP = '\r\n'
+
+/** The unsent entries up to the first that may have run. There are none if their transaction has been answered in part. */
+export function* sendableAtExit(cursor: Entry | undefined): Generator<Entry> {
+  if (cursor?.kind === 'member' && !isMulti(cursor)) return
+  for (let entry = cursor; entry && entry.state !== 'in-doubt'; entry = entry.next) if (entry.isWaiting) yield entry
+}
+
+/**
+ * Redis discards the commands behind a WAIT that is still running when their connection ends. Each step yields the time after
+ * which a WAIT has timed out, and then wakes the server, which notices that only at an event.
+ */
+export function* outlastWaits({ backlog, rounds, wire }: ConnectionParts): Generator<number> {
+  const hasWrites = [...backlog].some((entry) => isWrite(entry) && !entry.hasReply)
+  for (const ms of hasWrites ? rounds.blockingMs : []) {
+    yield ms + TIMEOUT_SLACK_MS
+    wire.add(WAKE_UP)
+    wire.flush()
+  }
+}
+
+/** Puts off the end of the socket after `disconnect()`, until the writes before it have their results or cannot get them here. */
+export class Closing {
+  /** When the application called `quit()` or `disconnect()`. */
+  since: number | undefined
+  readonly #parts: ConnectionParts
+  readonly #sender: Sender
+  #endSocket: (() => void) | undefined
+  #endedAt = Number.NEGATIVE_INFINITY
+
+  constructor(parts: ConnectionParts, sender: Sender) {
+    this.#parts = parts
+    this.#sender = sender
+  }
+
+  get isDraining(): boolean {
+    return this.#endSocket !== undefined
+  }
+
+  /** Whether there is nothing more to wait for. */
+  get isDrained(): boolean {
+    const { backlog, obstacles, rounds, clock, isPreferred } = this.#parts
+    if (this.#sender.isBlocked || backlog.first?.restriction === 'must-block') return true
+    // Only a lack of replicas is waited out. The default then ends it with a waiver.
+    if (obstacles.since !== undefined && obstacles.since !== rounds.shortage?.since) return true
+    const since = Math.max(rounds.shortage?.since ?? Number.POSITIVE_INFINITY, Number(this.since))
+    if (!isPreferred && clock.now() - since >= CLOSING_MS) return true
+    for (const entry of backlog) if (entry.isWaiting || isWrite(entry) || entry.ticket > 0) return false
+    return true
+  }
+
+  /** Whether the server has followed the end at once. A busy one can serve a pop in the same turn, and drop its reply. */
+  get hasEndedPromptly(): boolean {
+    const { clock, connector, wire } = this.#parts
+    return wire.isEndedByServer && clock.now() - this.#endedAt < connector.watch.withLatency(PROMPT_END_MS)
+  }
+
+  /** `quit()` has no `endSocket`, because the server ends the connection. */
+  begin(endSocket?: () => void): void {
+    this.since ??= this.#parts.clock.now()
+    this.#endSocket ??= endSocket
+  }
+
+  /** Ends the socket, and before that the wait of a pop. */
+  end(): void {
+    const { redis, connector, clock, marker, oldConnections, backlog, wire } = this.#parts
+    const [endSocket, { currentId }, { first }] = [this.#endSocket, oldConnections, backlog]
+    this.#endSocket = undefined
+    this.#endedAt = clock.now()
+    const isWaiting = this.#sender.isBlocked && first?.kind === 'blocking' && first.route !== 'unmarked'
+    if (!isWaiting || !currentId || wire.isEndedByServer) endSocket?.()
+    else void endWait(connector, redis.socket as Socket, unblocking(currentId, marker)).then(endSocket)
+  }
+}

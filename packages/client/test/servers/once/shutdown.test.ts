@@ -1,0 +1,108 @@
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { createRequire } from 'node:module'
+import type { Options, Redis } from '@switchmaster/client'
+import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
+import { next, optionsFor } from '../support.js'
+import { DEFAULT_MODE, result, results, Stage } from './stage.js'
+
+let stage: Stage
+beforeAll(async () => {
+  stage = await Stage.start(1, { downAfterMs: 30_000, network: 'proxied' })
+  await stage.ask('ACL', 'SETUSER', 'own-keys', 'on', '>secret', '~app:*', '+@all')
+  await stage.ask('ACL', 'SETUSER', 'no-role', 'on', '>secret', '~*', '+@all', '-@dangerous')
+  await stage.cluster.delay(stage.cluster.master, stage.cluster.replicas, 20)
+})
+afterEach(() => stage.reset())
+afterAll(() => stage?.close())
+
+const login = (username: string): Options => ({ username, password: 'secret' })
+
+const lengthIn = async (database: number): Promise<unknown> =>
+  stage.ask('EVAL', `redis.call('select', ${database}) return redis.call('llen', 'app:l')`, 0)
+
+describe.each<[string, Options]>([
+  ['the default user', {}],
+  ['a user without the marker', login('own-keys')],
+  ['a user without ROLE', login('no-role')],
+])('process.exit() sends what %s has issued', (_, more) => {
+  const push = "redis.rpush('app:l', 1)"
+  const tick = 'await new Promise(setImmediate)'
+  it.each([
+    ['first writes', `for (let i = 0; i < 10; i++) ${push}`, 0],
+    ['a write in each tick', `await redis.set('app:k', 1); for (let i = 0; i < 10; i++) { ${push}; ${tick} }`, 0],
+    [
+      'writes and transactions behind SELECT',
+      `await redis.set('app:k', 1); redis.incr('app:n'); redis.select(1)
+      for (let i = 0; i < 5; i++) { ${push}; redis.multi().rpush('app:l', 1).exec() }`,
+      1,
+    ],
+  ])('%s', async (_, body, database) => {
+    const library = JSON.stringify(createRequire(import.meta.url).resolve('@switchmaster/client'))
+    const options = JSON.stringify(optionsFor(stage.cluster, { ...DEFAULT_MODE, ...more }))
+    const program = `const redis = new (require(${library}).Redis)(${options})
+      redis.once('ready', async () => { ${tick}; ${body}; process.exit() })`
+    expect(await once(spawn(process.execPath, ['-e', program], { stdio: 'ignore' }), 'exit')).toEqual([0, null])
+    await stage.until('ten writes', async () => (await lengthIn(database)) === 10)
+  })
+})
+
+describe.each<[string, (redis: Redis) => unknown]>([
+  ['disconnect()', (redis) => redis.disconnect()],
+  ['quit()', (redis) => redis.quit()],
+  ['close()', (redis) => redis.close()],
+])('%s', (_, end) => {
+  const client = (more: Options = {}) => stage.newClient({ ...DEFAULT_MODE, natMap: undefined, ...more })
+
+  it.each<Options>([{}, login('own-keys'), { durable: true }])(
+    'lets the replica confirm the writes: %j',
+    async (more) => {
+      const redis = await client(more)
+      const replies = results([redis.incr('app:n'), redis.select(1), redis.rpush('app:l', 1), redis.llen('app:l')])
+      const ended = next(redis, 'end')
+      end(redis)
+      expect(await replies).toEqual([1, 'OK', 1, 1])
+      expect(await stage.cluster.command(stage.cluster.replicas[0], 'GET', 'app:n')).toBe('1')
+      await ended
+      expect(await stage.markers()).toEqual([])
+    },
+  )
+
+  it('resolves the writes that a silent replica leaves unconfirmed, and says so', async () => {
+    await stage.ask('CONFIG', 'SET', 'min-replicas-to-write', 1)
+    const redis = await client()
+    await redis.incr('app:n')
+    await stage.cluster.pause(stage.cluster.replicas[0])
+    const sent = redis.incr('app:n')
+    await stage.overdue(redis)
+    const [held, changed] = [redis.incr('app:n'), next(redis, 'protection-changed')]
+    end(redis)
+    expect(await results([sent, held])).toEqual([2, 3])
+    expect(await changed).toMatchObject({ level: 'once', reason: 'closing' })
+  })
+})
+
+it('a command that is issued after disconnect() is not sent, although earlier ones still are', async () => {
+  const redis = await stage.client({ ...DEFAULT_MODE, natMap: undefined })
+  const before = result(redis.incr('n'))
+  redis.disconnect()
+  expect(await Promise.all([before, result(redis.incr('n'))])).toEqual([1, 'Connection not-executed'])
+  expect(await stage.ask('GET', 'n')).toBe('1')
+})
+
+it('a socket that is freed at once still yields the replies that have arrived', async () => {
+  const redis = await stage.client({ ...DEFAULT_MODE, natMap: undefined })
+  await stage.cluster.pause(stage.cluster.replicas[0])
+  const write = result(redis.incr('n'))
+  await stage.overdue(redis)
+  await redis.close({ drainMs: 0 })
+  expect(await write).toBe(1)
+})
+
+it('a strict client does not acknowledge a write that is unconfirmed at disconnect()', async () => {
+  const redis = await stage.client({ durable: true, natMap: undefined })
+  await stage.cluster.pause(stage.cluster.replicas[0])
+  const write = result(redis.incr('n'))
+  redis.disconnect()
+  expect([await write, await stage.ask('GET', 'n')]).toEqual(['Connection unknown', '1'])
+})
