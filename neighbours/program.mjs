@@ -16,7 +16,7 @@ const { Redis } = await import(isUnmodified ? 'ioredis' : client)
 const options = isUnmodified ? { sentinels, name: 'mymaster', ...login } : undefined
 
 /** `durable` needs `resend: 'once'`, so it overrides a program's own choice. `register` gets it from the environment. */
-const durability = durable && !isUnmodified ? { durable, resend: 'once' } : {}
+const durability = isUnmodified ? {} : durable ? { durable: 'preferred', resend: 'once' } : { durable: false }
 
 const connect = (more = {}) => {
   const redis = new Redis({ sentinels, name: 'mymaster', ...login, ...more, ...durability })

@@ -104,7 +104,7 @@ export async function round({ neighbours, fault, times, clients, durable, hooks 
 
 /** The program's output is shown only if it dies, because most of it says that the master is gone. */
 function startProgram(task) {
-  const register = { NODE_OPTIONS: REGISTER, ...(task.durable && { SWITCHMASTER_DURABLE: 'true' }) }
+  const register = { NODE_OPTIONS: REGISTER, ...(!task.durable && { SWITCHMASTER_DURABLE: 'false' }) }
   const env = { ...process.env, ...(task.client === 'register' && register) }
   return new RpcProcess(PROGRAM, { args: [JSON.stringify(task)], cwd: import.meta.dirname, env })
 }

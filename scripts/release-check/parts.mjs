@@ -54,8 +54,8 @@ const differential = ({ isDurable, seeds }, count) =>
 const SUITES = {
   explorer: (part) => explore(part, part.hasScripts ? 48 : 16),
   differential: (part) => {
-    // The test for harm has no failover, and 770 consecutive seeds contain each of its combinations.
-    const harm = part.isDurable || part.hasScripts ? [] : [['differential', '--mode', 'harm', ...part.seeds(770)]]
+    // The test for harm has no failover, and 913 consecutive seeds contain each of its combinations.
+    const harm = part.isDurable || part.hasScripts ? [] : [['differential', '--mode', 'harm', ...part.seeds(913)]]
     // A run fails if one of its ten faults never hits a command, and three programs for each fault are too few to rule that out.
     return [...differential(part, part.isDurable ? 60 : 30), ...harm]
   },

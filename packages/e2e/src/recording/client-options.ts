@@ -1,6 +1,6 @@
 import type { ClientOptions, Durability } from './format.js'
 
-/** The client's defaults. A plan spells them out, so that it keeps its meaning when a default changes. */
+/** The defaults of a client with `durable: false`. A plan spells them out, so that it keeps its meaning when a default changes. */
 export const DEFAULT_CLIENT: ClientOptions = {
   failover: { promote: 'early', fence: 'writes', isolation: 'lease' },
   resend: 'safe',
@@ -8,8 +8,8 @@ export const DEFAULT_CLIENT: ClientOptions = {
   enableAutoPipelining: false,
 }
 
-/** What `durable: true` means, as the client's documentation states it. */
+/** What `durable: true` and `'preferred'` mean, as the client's documentation states it. */
 export const DEFAULT_DURABILITY: Durability = { replicas: 1, timeoutMs: 30_000 }
 
 export const durabilityOf = ({ durable }: ClientOptions): Durability | undefined =>
-  durable === true ? DEFAULT_DURABILITY : durable
+  durable === true || durable === 'preferred' ? DEFAULT_DURABILITY : durable

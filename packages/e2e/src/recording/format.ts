@@ -53,7 +53,13 @@ export interface ClusterSettings {
   /** Whether the data nodes have the shipped settings, and take seconds to save and to load their data. */
   readonly slowData?: boolean
   readonly minReplicasToWrite?: number
+  /** What the servers deny the client's user. */
+  readonly denies?: Denial
 }
+
+export const DENIALS = ['marker', 'wait', 'info-and-role'] as const
+
+export type Denial = (typeof DENIALS)[number]
 
 /** How many replicas have to confirm each write, and how long a call waits for them. */
 export interface Durability {
@@ -69,7 +75,7 @@ export interface ClientOptions {
     readonly isolation: 'lease' | 'serve' | 'fence'
   }
   readonly resend: 'safe' | 'all' | 'none' | 'once'
-  readonly durable?: Durability | true
+  readonly durable?: Durability | true | 'preferred'
   readonly maxRetriesPerRequest?: number | null
   readonly joinWrites: boolean
   readonly enableAutoPipelining: boolean
@@ -157,6 +163,14 @@ interface PopReport {
   readonly command: string
 }
 
+/** A client has begun or ceased to acknowledge writes without a replica. */
+interface ProtectionReport {
+  readonly kind: 'protection'
+  readonly at: number
+  readonly isReplicated: boolean
+  readonly reason: string | null
+}
+
 /** What `redis.topology` emitted. */
 interface TopologyReport {
   readonly kind: 'topology'
@@ -235,6 +249,7 @@ export type HistoryLine =
   | ReceivedMessage
   | MessageGap
   | PopReport
+  | ProtectionReport
   | TopologyReport
   | UnhandledReport
   | SwitchoverReport

@@ -1,5 +1,5 @@
 import { boolean, exactly, integer, matching, oneOf, optional, type Schema } from '../base/schema.js'
-import type { ClientOptions, ClusterSettings, Durability } from './format.js'
+import { type ClientOptions, type ClusterSettings, DENIALS, type Durability } from './format.js'
 
 /** The longest delay of a Node.js timer. A fault that outlasts its schedule ends with it. */
 export const MAX_TIMER_MS: number = 2 ** 31 - 1
@@ -16,6 +16,7 @@ export const CLUSTER: Schema = exactly<ClusterSettings>({
   slowDisk: optional(boolean),
   slowData: optional(boolean),
   minReplicasToWrite: optional(integer(0, MAX_SERVERS)),
+  denies: optional(oneOf(...DENIALS)),
 })
 
 const DURABILITY: Schema = exactly<Durability>({
@@ -34,7 +35,7 @@ export const CLIENT: Schema = exactly<ClientOptions>({
     isolation: oneOf('lease', 'serve', 'fence'),
   }),
   resend: oneOf('safe', 'all', 'none', 'once'),
-  durable: optional((value, ...rest) => (value === true ? [] : DURABILITY(value, ...rest))),
+  durable: optional((value, ...rest) => (value === true || value === 'preferred' ? [] : DURABILITY(value, ...rest))),
   maxRetriesPerRequest: optional(integer(0, Number.MAX_SAFE_INTEGER)),
   joinWrites: boolean,
   enableAutoPipelining: boolean,

@@ -82,7 +82,7 @@ const anyWriteOption: Features = fc.constantFrom(
   {},
   { resend: 'once' },
   { resend: 'once' },
-  { durable: true },
+  { durable: 'preferred' },
   { durable: true },
   { durable: { replicas: 'majority' } },
   { durable: { replicas: 'all' } },

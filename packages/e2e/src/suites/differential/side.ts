@@ -281,7 +281,12 @@ export class Subject extends Side {
   constructor(options: ProgramOptions, namespace: string, context: SideContext, address: Options) {
     super(options, namespace, context)
     const { unaware, ...own } = options
-    this.#settings = { ...address, ...own, ...(unaware && { failover: { fence: 'off', promote: 'confirmed' } }) }
+    this.#settings = {
+      ...address,
+      durable: false,
+      ...own,
+      ...(unaware && { failover: { fence: 'off', promote: 'confirmed' } }),
+    }
   }
 
   get encounters(): Encounters {

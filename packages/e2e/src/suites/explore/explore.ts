@@ -10,6 +10,7 @@ import { drawPlan, drawPlanWithHooks } from './plan/draw.js'
 import { beyondSimulation, drawSimulatedPlan } from './plan/draw-simulated.js'
 import { withDurability } from './plan/durable.js'
 import type { Plan } from './plan/plan.js'
+import { withLeanCluster } from './plan/preferred.js'
 import { withPrograms } from './plan/programs.js'
 import { readPlan } from './plan/read-plan.js'
 import { withSlowData } from './plan/slow-data.js'
@@ -28,7 +29,8 @@ const plansOf = async ({ choice, simulation }: ExploreOptions): Promise<readonly
         ...(hasDefaultOptions && { client: DEFAULT_CLIENT }),
       }
       const name = `seed-${seed}${simulation ? '-simulated' : ''}${hasHooks ? '-hooks' : ''}${hasDefaultOptions ? '-default' : ''}${durable ? `-durable-${durable}` : ''}`
-      const plan = durable ? withDurability(drawn, durable) : drawn
+      const lean = (plan: Plan): Plan => (durable === 'preferred' && simulation ? withLeanCluster(plan) : plan)
+      const plan = durable ? lean(withDurability(drawn, durable)) : drawn
       if (simulation && durable) return [name, withPrograms(plan)]
       return hasSlowData ? [`${name}-slow-data`, withSlowData(plan)] : [name, plan]
     })

@@ -29,10 +29,13 @@ const COMMAND_LINE = commandLine<Values>('switchmaster-e2e explore', (command) =
     .option('--times <n>', 'number of schedules to run (default: 20)')
     .option('--seeds <a-b>', 'run only these seeds: 17, 1-20 or 3,7,10-12')
     .addOption(repeatable('--class <name>', `run only this class: ${ALL_CLASSES.join(', ')}`))
-    .option('--default-options', 'give the client its default options instead of random ones')
+    .option('--default-options', 'give the client its default options instead of random ones, apart from durable')
     .option('--hooks', 'run the servers with the failover hook and the supervisor, and add the class scripts')
     .option('--slow-data', 'inject the faults during slow snapshots, AOF rewrites, resyncs and loads')
-    .option('--durable <replicas>', 'give the clients durable with all replicas or 1; true runs one fault at a time')
+    .option(
+      '--durable <replicas>',
+      'give the clients durable with all replicas or 1; true and preferred run one fault at a time',
+    )
     .option('--plan <file>', 'run a saved plan.json, once or as often as --times specifies')
     .option('--jobs <n>', 'number of schedules to run in parallel', '1')
     .option('--report <dir>', 'folder for the failed schedules', 'explore-report')
@@ -70,10 +73,10 @@ const readClass = (name: string): ScheduleClass => {
 }
 
 const readDurable = (text: string): DurableChoice => {
-  if (text === 'all') return text
+  if (text === 'all' || text === 'preferred') return text
   if (text === '1') return 1
   if (text === 'true') return true
-  throw new Error(`Expected --durable to be true, all or 1, got ${text}.`)
+  throw new Error(`Expected --durable to be preferred, true, all or 1, got ${text}.`)
 }
 
 /** So many seeds from `first` on that are wanted. */

@@ -20,7 +20,7 @@ import { runSchedule } from '../../faults/schedule.js'
 import { abortAt, awaitTrigger, TRIGGER_EVENTS } from '../../faults/triggers.js'
 import { EvidenceLog, saveServerLogs } from '../../recording/evidence-log.js'
 import { readContents } from '../../recording/final-contents.js'
-import type { Run } from '../../recording/format.js'
+import type { Denial, Run } from '../../recording/format.js'
 import { sampleNodes } from '../../recording/sampler.js'
 import type { WorkloadSettings } from '../../workloads/mixed/protocol.js'
 import type { Plan, Step } from './plan/plan.js'
@@ -89,11 +89,13 @@ const START_MS = 30_000
 /** How long the client goes on in the healed cluster. */
 const AFTERMATH_MS = 300
 
+const DENYING: Readonly<Record<Denial, string>> = { marker: '-zadd', wait: '-wait', 'info-and-role': '-info -role' }
+
 const startCluster = ({ cluster, steps }: Plan, runtime: Runtime): Promise<LocalCluster> => {
-  const { persists, slowDisk = false, slowData, minReplicasToWrite = 0, ...settings } = cluster
+  const { persists, slowDisk = false, slowData, minReplicasToWrite = 0, denies, ...settings } = cluster
   const network = steps.some(({ fault }) => concernsLinks(fault)) ? 'proxied' : 'direct'
   const config = {
-    ...Object.fromEntries([USER_LINE]),
+    user: [USER_LINE[1], ...(denies ? [DENYING[denies]] : [])].join(' '),
     ...(persists ? { appendonly: 'yes', appendfsync: slowDisk ? 'everysec' : 'no' } : {}),
     ...(slowData && { ...shippedConfig(), ...slowDataConfig() }),
     'min-replicas-to-write': String(minReplicasToWrite),

@@ -1,5 +1,13 @@
 import { subscribe, unsubscribe } from 'node:diagnostics_channel'
-import type { MessageGapEvent, PopUncertainEvent, Redis, TopologyEvents, WritesLostEvent } from '@switchmaster/client'
+import type {
+  MessageGapEvent,
+  PopUncertainEvent,
+  Protection,
+  ProtectionChangedEvent,
+  Redis,
+  TopologyEvents,
+  WritesLostEvent,
+} from '@switchmaster/client'
 import { monotonicNow } from '../../base/clock.js'
 import type { HistoryLine } from '../../recording/format.js'
 
@@ -38,6 +46,7 @@ export const reportTopology = (topology: Redis['topology'], write: Write): (() =
 
 const WRITES_LOST = 'switchmaster:writes-lost'
 const MESSAGE_GAP = 'switchmaster:message-gap'
+const PROTECTION_CHANGED = 'switchmaster:protection-changed'
 const POP_UNCERTAIN = 'switchmaster:pop-uncertain'
 
 /** Converts the period of a report that is made now to the monotonic clock. */
@@ -63,6 +72,18 @@ export const reportPops = (write: Write): (() => void) => {
     write({ kind: 'pop-uncertain', at: monotonicNow(), command: (message as PopUncertainEvent).command })
   subscribe(POP_UNCERTAIN, listener)
   return () => void unsubscribe(POP_UNCERTAIN, listener)
+}
+
+/** Records when any client begins or ceases to go on without a replica. The returned function stops that. */
+export const reportProtection = (write: Write): (() => void) => {
+  const waits = ({ level }: Protection): boolean => level === 'durable' || level === 'replicated'
+  const listener = (message: unknown): void => {
+    const event = message as ProtectionChangedEvent
+    if (waits(event) !== waits(event.previous))
+      write({ kind: 'protection', at: monotonicNow(), isReplicated: waits(event), reason: event.reason })
+  }
+  subscribe(PROTECTION_CHANGED, listener)
+  return () => void unsubscribe(PROTECTION_CHANGED, listener)
 }
 
 /** Records the loss reports of all clients, including those of the pool. The returned function stops that. */

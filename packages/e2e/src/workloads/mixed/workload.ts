@@ -8,7 +8,7 @@ import { DEFAULT_WORKERS } from '../../base/worker-names.js'
 import type { Load, Stop } from '../../faults/fault.js'
 import { durabilityOf } from '../../recording/client-options.js'
 import type { Durability, HistoryLine, Traffic } from '../../recording/format.js'
-import { reportGaps, reportLosses, reportPops, reportTopology } from './client-events.js'
+import { reportGaps, reportLosses, reportPops, reportProtection, reportTopology } from './client-events.js'
 import type { SwitchmasterWorkerContext } from './context.js'
 import { LastMessage } from './last-message.js'
 import { openResources, watchListeners } from './leaks.js'
@@ -72,6 +72,7 @@ export class MixedWorkload {
       reportLosses(write),
       reportGaps(write),
       reportPops(write),
+      reportProtection(write),
       watchForStalls(write, write),
     ]
     this.#traffic = runWorkers(

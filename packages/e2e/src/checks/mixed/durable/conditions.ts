@@ -32,6 +32,12 @@ export const servedThroughPartition = (recording: Recording): boolean =>
     ),
   )
 
+/** Whether a client of the process had reported, by this time, that it goes on without a replica, and had not taken that back. */
+export const wasReducedAt = ({ reports }: Recording, at: number): boolean => {
+  const changes = reports.filter((report) => report.kind === 'protection').filter((report) => report.at <= at)
+  return 2 * changes.filter(({ isReplicated }) => !isReplicated).length > changes.length
+}
+
 const stateOf = ({ runId, replid, role, follows, linked }: NodeSample): string =>
   [runId, replid, role, follows, linked].join()
 

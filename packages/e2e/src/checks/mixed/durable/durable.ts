@@ -7,7 +7,7 @@ import { isDuring, outagesIn } from '../loss-rules/outages.js'
 import { unreported } from '../loss-rules/reported.js'
 import { heardIn } from '../messages.js'
 import type { DurableFigures, Violations } from '../verdict.js'
-import { hasOneFaultAtATime, recoveredAt, servedThroughPartition } from './conditions.js'
+import { hasOneFaultAtATime, recoveredAt, servedThroughPartition, wasReducedAt } from './conditions.js'
 import { replacedDuring, replacedMaster, stalledMasters } from './masters.js'
 import { staleReads, wrongReplies } from './replies.js'
 
@@ -37,6 +37,10 @@ const isInterruptedWait = (recording: Recording, { traffic, issuedAt, settled }:
   settled.message.includes('served while it waited') &&
   outagesIn(recording).some((outage) => isDuring(outage, issuedAt, settled.at))
 
+/** Without a marker, a pop that loses its connection resolves with what it has taken. The loss reports must cover that. */
+const isUnmarkedPop = ({ run }: Recording, { traffic }: Call): boolean =>
+  run.cluster?.denies === 'marker' && (traffic === 'blpop' || traffic === 'brpoplpush')
+
 /** A script that was unanswered on two masters in succession is not sent to a third. */
 const hasStalledTwice = (recording: Recording, call: Rejected): boolean =>
   call.traffic === 'eval' && call.settled.message.includes('stopped replying') && replacedDuring(recording, call) >= 2
@@ -53,7 +57,10 @@ const givenUp = (recording: Recording, rejected: readonly Rejected[], { timeoutM
     const limit = issuedAt + timeoutMs - TIMER_ROUNDING_MS
     const hasWaited = settled.at >= Math.min(limit, closedAt)
     if (settled.outcome === 'executed' || !(hasWaited || isUncertainWrite(call))) return []
-    const isExplained = isInterruptedWait(recording, call) || hasStalledTwice(recording, call)
+    const isExplained =
+      recording.run.cluster?.denies === 'marker' ||
+      isInterruptedWait(recording, call) ||
+      hasStalledTwice(recording, call)
     if (hasWaited ? recovered > limit : isExplained) return []
     const what = settled.outcome === 'unknown' ? 'uncertain' : 'timed out'
     const why = hasWaited
@@ -76,14 +83,18 @@ export const judgeDurable = (
   const isOnEveryReplica = durability.replicas === 'all'
   const overlapped = !isOnEveryReplica && !hasOneFaultAtATime(recording)
   const isUnmet = !isOnEveryReplica && !overlapped && lost.length > 0 && servedThroughPartition(recording)
-  const mayLose = overlapped || isUnmet
+  const isExcused = overlapped || isUnmet
+  const unprotected = lost.filter((call) => wasReducedAt(recording, call.settled.at) || isUnmarkedPop(recording, call))
+  const mayLose = isExcused || unprotected.length > 0
   const heard = heardIn(recording)
   const inOrder = { ...recording, calls: [...recording.calls, ...executed] }
   return {
     rules: {
-      durableLosses: mayLose
+      durableLosses: isExcused
         ? unreported(recording, lost)
-        : lost.map((call) => `durable write lost: ${describeWrite(call)}`),
+        : lost
+            .filter((call) => !unprotected.includes(call))
+            .map((call) => `durable write lost: ${describeWrite(call)}`),
       droppedElements: mayLose
         ? []
         : droppedElements(recording).map(

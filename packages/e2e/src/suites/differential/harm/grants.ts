@@ -4,7 +4,10 @@ import { aclRules } from '../../../clusters/local/users.js'
 /** The users that services connect as. Each name is also the user's name on the servers. */
 export const GRANTS = ['all', 'documented', 'no-admin', 'no-dangerous', 'no-wait'] as const
 
-export type Grant = (typeof GRANTS)[number]
+/** Only the default writes for a user who may not use the marker. */
+export const ALL_GRANTS: readonly Grant[] = [...GRANTS, 'own-keys']
+
+export type Grant = (typeof GRANTS)[number] | 'own-keys'
 
 export const PASSWORD = 'secret'
 
@@ -17,9 +20,10 @@ export const createUsers = async (servers: LocalCluster, version: number): Promi
     'no-admin': `${all} -@admin`,
     'no-dangerous': `${all} -@dangerous`,
     'no-wait': `${all} -wait`,
+    'own-keys': '~*p[0-9]*:* &* +@all',
   }
   for (const node of servers.nodes) {
-    for (const grant of GRANTS) {
+    for (const grant of ALL_GRANTS) {
       await servers.command(node, 'ACL', 'SETUSER', grant, 'on', `>${PASSWORD}`, ...rules[grant].split(' '))
     }
   }

@@ -4,7 +4,7 @@ import { describeFinding, describeProgram, type Finding, print } from '../report
 import { serverOf } from '../servers.js'
 import { combinationOf } from './draw.js'
 import { createUsers } from './grants.js'
-import { LAYOUTS, SENTINELS_DOWN } from './layouts.js'
+import { ALL_LAYOUTS } from './layouts.js'
 import { runRound } from './round.js'
 
 /** Runs the seeds of the mode `harm` and prints the result. Resolves with whether the run has passed. */
@@ -15,7 +15,7 @@ export const testForHarm = async (options: DifferentialOptions, signal: AbortSig
   await createUsers(reference, version)
   const failures: number[] = []
   let done = 0
-  for (const layout of [...LAYOUTS, SENTINELS_DOWN]) {
+  for (const layout of ALL_LAYOUTS) {
     const waiting = seeds.filter((seed) => combinationOf(seed).layout === layout)
     while (waiting.length > 0) {
       signal.throwIfAborted()

@@ -114,3 +114,21 @@ export const SENTINELS_DOWN: Layout = {
   },
   steadyMs: downAfterMs,
 }
+
+const WITH_MINIMUM = { downAfterMs: CALM_DOWN_AFTER_MS, config: { 'min-replicas-to-write': '1' } }
+
+/** The default has to write on every layout, and also on these. */
+export const ALL_LAYOUTS: readonly Layout[] = [
+  ...LAYOUTS,
+  SENTINELS_DOWN,
+  { name: 'no-replica', servers: { replicas: 0, downAfterMs: CALM_DOWN_AFTER_MS }, steadyMs: 500 },
+  { name: 'one-replica', servers: { replicas: 1, downAfterMs: CALM_DOWN_AFTER_MS }, steadyMs: 500 },
+  {
+    name: 'replica-gone',
+    servers: { replicas: 1, downAfterMs },
+    before: (cluster) => makeStale(cluster, cluster.replicas),
+    steadyMs: 500,
+  },
+  { name: 'minimum', servers: WITH_MINIMUM, steadyMs: 500 },
+  { name: 'minimum-one-replica', servers: { ...WITH_MINIMUM, replicas: 1 }, steadyMs: 500 },
+]

@@ -12,7 +12,9 @@ const optionsOf = ({ client, finds }: Plan): string => {
     `fence ${failover.fence}`,
     `isolation ${failover.isolation}`,
     `resend ${resend}`,
-    ...(durable ? [`durable ${durable.replicas} within ${durable.timeoutMs} ms`] : []),
+    ...(durable
+      ? [`durable ${client.durable === 'preferred' ? 'preferred' : durable.replicas} within ${durable.timeoutMs} ms`]
+      : []),
     ...(joinWrites ? [] : ['joinWrites off']),
     ...(enableAutoPipelining ? ['enableAutoPipelining'] : []),
     ...(finds === 'service' ? ['one address for all sentinels'] : []),
@@ -35,6 +37,7 @@ export const describePlan = (plan: Plan): readonly string[] => {
     slowDisk ? ', slow disk' : '',
     slowData ? ', slow data' : '',
     minReplicasToWrite ? `, min-replicas-to-write ${minReplicasToWrite}` : '',
+    plan.cluster.denies ? `, user without ${plan.cluster.denies}` : '',
   ].join('')
   return [
     `${replicas} replicas, ${sentinels} sentinels, down-after ${downAfterMs} ms, failover-timeout ${failoverTimeoutMs} ms${extras}`,

@@ -6,8 +6,8 @@ import type { Plan, Step } from './plan.js'
 /** The faults of a schedule last up to 12 s, and a former master can take 20 s more to rejoin. A call may take a minute. */
 const CALL_LIMIT_MS = 45_000
 
-/** A number of replicas, or `true` for the option `durable: true`. */
-export type DurableChoice = Durability['replicas'] | true
+/** A number of replicas, or a value of the option `durable`. */
+export type DurableChoice = Durability['replicas'] | true | 'preferred'
 
 /** A failover has this long to take effect before the schedule waits for the cluster to settle. */
 const SHORTEST_ROUND_MS = 2000
@@ -39,14 +39,15 @@ const oneAtATime = (plan: Plan): Plan => {
 
 /**
  * The same plan for clients with `resend: 'once'` and `durable`, whose timeout is the only limit of a call. One replica is
- * enough only for one fault at a time, so half of those plans are rearranged to test that, and all with `durable: true`.
+ * enough only for one fault at a time, so half of those plans are rearranged to test that, and all with `true` or `'preferred'`.
  */
 export const withDurability = (plan: Plan, choice: DurableChoice): Plan => {
-  const durable = choice === true ? choice : { replicas: choice, timeoutMs: CALL_LIMIT_MS }
-  const client = { ...plan.client, resend: 'once', durable, maxRetriesPerRequest: null } as const
+  const isNamed = choice === true || choice === 'preferred'
+  const durable = isNamed ? choice : { replicas: choice, timeoutMs: CALL_LIMIT_MS }
+  const client = { ...plan.client, resend: 'once', durable, maxRetriesPerRequest: null, joinWrites: true } as const
   // No write survives a restart without data.
   const cluster = plan.class === 'lossy' ? { ...plan.cluster, persists: true } : plan.cluster
-  const isOneAtATime = choice === true || (choice !== 'all' && new Random(-plan.seed).chance(0.5))
+  const isOneAtATime = isNamed || (choice !== 'all' && new Random(-plan.seed).chance(0.5))
   const hasOneFaultAtATime = ['healthy', 'isolated', 'scripts', 'single'].includes(plan.class)
   return { ...(isOneAtATime && !hasOneFaultAtATime ? oneAtATime(plan) : plan), client, cluster }
 }

@@ -39,7 +39,9 @@ export const withPrograms = (drawn: Plan): Plan => {
   const plan = drawn.class === 'single' && random.chance(0.12) ? withStall(random, drawn) : drawn
   const { traffic } = plan
   const count = plan.class === 'isolated' ? 2 : random.pick([0, 1, 1, 2])
-  const visits = Array.from({ length: plan.steps.length > 0 ? count : 0 }, () => drawVisit(random, plan))
+  const visits = Array.from({ length: plan.steps.some(({ fault }) => !stopsClock(fault)) ? count : 0 }, () =>
+    drawVisit(random, plan),
+  )
   return {
     ...plan,
     ...(traffic && random.chance(0.6) && { traffic: { ...traffic, workers: [...traffic.workers, 'reader'] } }),

@@ -40,7 +40,7 @@ const optionsFor = ({ role, options, cacheTimeoutMs }: AppSettings, purpose: Pur
 /** Opens a client from the environment. The baseline's has the type of the client under test, whose methods it shares. */
 export const openClient = (settings: AppSettings, purpose: Purpose): Redis => {
   const db = databaseOf(settings.role)
-  if (settings.role !== 'ioredis') return new Redis({ ...optionsFor(settings, purpose), db })
+  if (settings.role !== 'ioredis') return new Redis({ durable: false, ...optionsFor(settings, purpose), db })
   const env = process.env as Record<string, string>
   const options = { ...sentinelOptions(settingsFrom(env)), sentinelUsername: env.REDIS_SENTINEL_USERNAME ?? '', db }
   return new Ioredis({ ...options, ...(purpose === 'worker' && WORKER) }) as unknown as Redis

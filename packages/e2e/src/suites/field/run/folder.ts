@@ -26,7 +26,7 @@ export const judgedOptions = (given: FieldOptions['clientOptions']): ClientOptio
       isolation: (failover?.isolation ?? 'lease') || 'serve',
     },
     resend: (resend ?? (durable ? 'once' : 'safe')) || 'none',
-    ...(durable && { durable: durable === true || { ...DEFAULT_DURABILITY, ...durable } }),
+    ...(durable && { durable: typeof durable === 'object' ? { ...DEFAULT_DURABILITY, ...durable } : durable }),
     joinWrites: joinWrites ?? true,
     enableAutoPipelining: enableAutoPipelining ?? false,
   }

@@ -9,9 +9,17 @@ const linesOf = (seed: number) => programOf(seed, 7).steps.map(({ text }) => tex
 it('draws every combination of habit, layout and user from consecutive seeds', () => {
   const drawn = Array.from({ length: COMBINATIONS }, (_, index) => combinationOf(1000 + index))
   const names = (list: typeof drawn) => list.map(({ habit, layout, grant }) => [habit.name, layout.name, grant].join())
-  expect(new Set(names(drawn.filter(({ isDurable }) => !isDurable))).size).toBe(COMBINATIONS / 2)
-  const durable = drawn.filter(({ isDurable }) => isDurable).map(({ layout }) => layout.name)
-  expect(durable).toEqual(expect.arrayContaining(['sentinels-down', 'slow-link']))
+  const drawnWith = (mode: unknown) => drawn.filter(({ durable }) => durable === mode)
+  expect(new Set(names(drawnWith(false))).size).toBe(7 * 5 * 11)
+  expect(drawnWith(true).map(({ layout }) => layout.name)).toEqual(
+    expect.arrayContaining(['sentinels-down', 'slow-link']),
+  )
+  const pairs = drawnWith('preferred').flatMap(({ habit, layout, grant }) => [
+    `${habit.name} on ${layout.name}`,
+    `${grant} on ${layout.name}`,
+    `${habit.name} as ${grant}`,
+  ])
+  expect(new Set(pairs).size).toBe(11 * 13 + 6 * 13 + 11 * 6)
 })
 
 it('draws the same program from a seed, and another one for its combination from a later seed', () => {
