@@ -8,7 +8,7 @@ const SETTLED = 100
 const WARM_UP_TIMEOUT_MS = 10_000
 const DRAIN_MS = 200
 
-export type Label = 'switchmaster' | 'durable: true' | 'ioredis'
+export type Label = 'switchmaster' | 'ioredis'
 
 /** One of the clients that go through a fault together, with its writers. */
 export class Contender {

@@ -40,8 +40,8 @@ export const demo = async (options: DemoOptions): Promise<void> => {
   const faults = FAULTS.filter(({ partitionMs }) => partitionMs === undefined || IS_LINUX)
   await using cluster = await start(options, 'direct')
   const introduction =
-    `${SERVERS} Three clients each run ${WRITERS} writers through ${faults.length} faults: Switchmaster with durable: true, Switchmaster with its ` +
-    `defaults, and ioredis ${IOREDIS} with its defaults. A tuned ioredis does better; docs/benchmarks.md compares that.`
+    `${SERVERS} Two clients each run ${WRITERS} writers through ${faults.length} faults: Switchmaster and ioredis ${IOREDIS}, both with ` +
+    'their defaults. A tuned ioredis does better; docs/benchmarks.md compares that.'
   screen.print(...wrap(introduction, screen.width))
   if (faults.length < FAULTS.length) screen.print('The network partition is skipped, because it needs Linux.')
   const rounds: Round[] = []

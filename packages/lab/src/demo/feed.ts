@@ -5,7 +5,6 @@ const COLOURS = {
   sentinels: 'yellow',
   topology: 'cyan',
   switchmaster: 'green',
-  'durable: true': 'green',
   ioredis: 'magenta',
 } as const
 

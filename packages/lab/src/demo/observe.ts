@@ -52,7 +52,7 @@ export const observe = async (
   if (fault.partitionMs) feed.say(performance.now(), 'fault', 'the network is restored')
   const bound = AbortSignal.any([signal, AbortSignal.timeout(observeMs)])
   await Promise.all(contenders.map((contender) => contender.settled(bound))).catch(() => signal.throwIfAborted())
-  // Switchmaster can only report the loss once it has reached the new master, and a durable write only resumes there, so --quick does not cut that short.
+  // Switchmaster's writes resume only on the new master, so --quick does not cut that short.
   if (fault.partitionMs) {
     const limit = AbortSignal.any([signal, AbortSignal.timeout(REPORT_TIMEOUT_MS)])
     const ours = contenders.filter(({ label }) => label !== 'ioredis')

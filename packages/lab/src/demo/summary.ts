@@ -47,8 +47,7 @@ export const summary = (rounds: readonly Round[], width: number): readonly strin
 }
 
 const SUBJECTS: Readonly<Record<Label, string>> = {
-  'durable: true': 'With durable: true, Switchmaster',
-  switchmaster: 'With its defaults, it',
+  switchmaster: 'Switchmaster',
   ioredis: 'ioredis',
 }
 

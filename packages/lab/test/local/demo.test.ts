@@ -51,32 +51,24 @@ const whatIsLeft = async (): Promise<readonly string[]> => [
 const rowsOf = (output: string): readonly (readonly string[])[] => {
   const lines = output.split('\n')
   const rule = lines.findIndex((line) => line.startsWith('-----'))
-  return lines.slice(rule + 1, rule + 13).map((line) => line.trim().split(/ {2,}/))
+  return lines.slice(rule + 1, rule + 9).map((line) => line.trim().split(/ {2,}/))
 }
 
-it('the demo shows three clients through four faults, ends with a table and their totals, and leaves nothing', async () => {
+it('the demo shows two clients through four faults, ends with a table and their totals, and leaves nothing', async () => {
   const { child, output } = startDemo('--quick')
   const [code] = await once(child, 'close')
   expect(code, output()).toBe(0)
   const figures = [expect.stringMatching(/^(\d.* m?s|over \d\.\d\d s)$/), ...Array(4).fill(expect.any(String))]
-  const durable = ['durable: true', expect.stringMatching(/^\d.* m?s$/), '0', '0', '0', expect.stringMatching(/^0/)]
+  const ours = ['switchmaster', expect.stringMatching(/^\d.* m?s$/), '0', '0', '0', expect.stringMatching(/^0/)]
   expect(rowsOf(output())).toEqual(
     ['planned', 'kill -9', 'frozen master', 'partition'].flatMap((fault) => [
-      [fault, ...durable],
-      ['switchmaster', ...figures],
+      [fault, ...ours],
       ['ioredis', ...figures],
     ]),
   )
-  const [lost = 0, atLeast = 0, atMost = atLeast] = (rowsOf(output())[10] ?? [])
-    .slice(-2)
-    .flatMap((cell) => cell.replaceAll(',', '').split('-').map(Number))
-  expect(atLeast, output()).toBeGreaterThan(0)
-  expect(lost).toBeGreaterThanOrEqual(atLeast)
-  expect(lost).toBeLessThanOrEqual(atMost)
-  expect(rowsOf(output())[1]?.slice(-2), 'lost and reported in the planned failover').toEqual(['0', '0'])
-  expect(output()).toMatch(/Network partition.*lease-expired.*the network is restored.*lease-renewed/s)
+  expect(output()).toMatch(/Network partition.*the network is restored.*switched/s)
   expect(output().replace(/\s+/g, ' ')).toMatch(
-    /the recommended servers.* With durable: true, Switchmaster lost 0 writes.* ioredis lost [^.]*\. $/,
+    /the recommended servers.* Switchmaster lost 0 writes, repeated 0 and rejected 0\. ioredis lost [^.]*\. $/,
   )
   expect(output()).not.toContain('\x1b')
   expect(output()).not.toContain('SWITCHMASTER_PLAIN_IOREDIS')

@@ -12,7 +12,7 @@ const DOWNTIMES: Readonly<Record<string, Kind>> = {
   'Lost machine': 'machine-recommended',
 }
 
-/** Compares `durable: true` with our default, row by row, in both tables of the set `durable`. */
+/** Compares `durable: true` with `durable: false`, row by row, in both tables of the set `durable`. */
 const durableCost = (results: LocalResults): string => {
   const againstDefault = (cellsOf: (client: string) => readonly string[]): string => {
     const reference = cellsOf('Switchmaster').map(Number.parseFloat)
@@ -23,7 +23,7 @@ const durableCost = (results: LocalResults): string => {
   }
   const throughput = againstDefault((client) => columnOf(results, 'exactly-once', client))
   const latency = againstDefault((client) => mixedColumn(results, client, 'Median (ms)'))
-  return `\`durable\` has ${throughput} times the default's write throughput, and ${latency} times its median latency.`
+  return `Durable writes have ${throughput} times the throughput, and ${latency} times the median latency.`
 }
 
 /** The README's block. It states only figures and their conditions, so that it is true of any run. */

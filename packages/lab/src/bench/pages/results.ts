@@ -34,8 +34,8 @@ export type KindResultSets = Readonly<Record<KindSetName, KindResults>>
 
 /** The names of the clients in the pages, in the order of the rows. */
 const LABELS: Readonly<Record<string, string>> = {
-  [DURABLE]: 'Switchmaster, durable',
-  [OURS]: 'Switchmaster',
+  [DURABLE]: 'Switchmaster, durable: true',
+  [OURS]: 'Switchmaster, durable: false',
   [PLAIN]: 'ioredis',
   [TUNED]: 'ioredis, tuned',
   [WITH_WAIT]: 'ioredis, tuned, WAIT',

@@ -62,14 +62,11 @@ it('the demo concludes with what each client lost and reported in all rounds', (
     reports,
   })
   const rounds = [
-    round({ switchmaster: 0, 'durable: true': 0, ioredis: 900 }),
-    round({ switchmaster: 240, 'durable: true': 0, ioredis: 4000 }, [
-      { client: 'switchmaster', atLeast: 238, atMost: 240 },
-    ]),
+    round({ switchmaster: 0, ioredis: 900 }),
+    round({ switchmaster: 240, ioredis: 4000 }, [{ client: 'switchmaster', atLeast: 238, atMost: 240 }]),
   ]
   expect(conclusion(rounds as never)).toEqual([
-    'With durable: true, Switchmaster lost 0 writes, repeated 0 and rejected 0.',
-    'With its defaults, it lost 240 writes (it reported 238-240), repeated 1 and rejected 20.',
+    'Switchmaster lost 240 writes (it reported 238-240), repeated 1 and rejected 20.',
     'ioredis lost 4,900 writes, repeated 2 and rejected 40.',
   ])
 })

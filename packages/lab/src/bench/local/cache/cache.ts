@@ -25,8 +25,8 @@ const cycle = (client: { get(key: string): Promise<unknown> }, keys: readonly st
 /** Measures the hits and misses of our cache and of node-redis', beside the same clients without a cache. */
 export const measureCache = async (rounds: number): Promise<ResultTable> => {
   await using cluster = await startLocal({ replicas: 0, sentinels: 1 })
-  await using plain = new Redis(sentinelOptions(cluster))
-  await using cached = new Redis({ ...sentinelOptions(cluster), cache: { maxEntries: MAX_ENTRIES } })
+  await using plain = new Redis({ ...sentinelOptions(cluster), durable: false })
+  await using cached = new Redis({ ...sentinelOptions(cluster), durable: false, cache: { maxEntries: MAX_ENTRIES } })
   const peer = {
     socket: { host: cluster.master.host, port: cluster.master.port },
     ...FAST_NODE_REDIS,

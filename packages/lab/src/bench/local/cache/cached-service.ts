@@ -87,7 +87,7 @@ const startService = async (name: Name, cluster: LocalCluster, keys: readonly st
     return { writer, get: (key) => peer.get(key), limit, counts, ...closing(() => peer.destroy()) }
   }
   const cache = name === 'cached' && { maxEntries: MAX_ENTRIES }
-  const redis = new Redis({ ...sentinelOptions(cluster), cache })
+  const redis = new Redis({ ...sentinelOptions(cluster), durable: false, cache })
   const sha = String(await redis.script('LOAD', RATE_LIMIT))
   const limit = (key: string) => redis.evalsha(sha, 1, key, 60_000)
   const counts = () => redis.stats().cache

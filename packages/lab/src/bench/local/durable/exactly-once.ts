@@ -40,7 +40,7 @@ const CASES: readonly {
 export const measureExactlyOnce = async (rounds: number): Promise<ResultTable> => {
   await using cluster = await startLocal({ replicas: 1, sentinels: 1 })
   const common = sentinelOptions(cluster)
-  await using plain = new Redis(common)
+  await using plain = new Redis({ ...common, durable: false })
   await using once = new Redis({ ...common, resend: 'once' })
   await using durable = new Redis({ ...common, durable: true })
   const ioredis = new IORedis({ host: cluster.master.host, port: cluster.master.port })

@@ -17,7 +17,7 @@ export type MixedApi = {
 
 interface Setup {
   /** Switchmaster's options. Without them, the client is ioredis. */
-  readonly options?: { readonly resend?: 'once'; readonly durable?: true }
+  readonly options?: { readonly resend?: 'once'; readonly durable?: boolean }
   readonly waitFor?: (redis: IORedis) => Wait
 }
 
@@ -25,7 +25,7 @@ const SETUPS: Readonly<Record<Contestant, Setup>> = {
   ioredis: {},
   waitPerTick: { waitFor: waitPerTick },
   waitOneAtATime: { waitFor: waitOneAtATime },
-  plain: { options: {} },
+  plain: { options: { durable: false } },
   once: { options: { resend: 'once' } },
   durable: { options: { durable: true } },
 }

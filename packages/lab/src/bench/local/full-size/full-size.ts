@@ -72,7 +72,7 @@ export const measureFullSize = async (
   const samples: Sample[] = []
   for (const [{ megabytes }, scenarios] of Map.groupBy(SIZED_SCENARIOS, ({ size }) => size)) {
     await using cluster = await startLocal({ recommended: true })
-    await using redis = new Redis(sentinelOptions(cluster))
+    await using redis = new Redis({ ...sentinelOptions(cluster), durable: false })
     redis.on('error', () => {})
     const keys = await fill(cluster, redis, megabytes * 2 ** 20, signal)
     await untilComplete(cluster, cluster.nodes, signal)

@@ -33,7 +33,7 @@ const IMPACTS: readonly Metric[] = [
   { name: 'lost-after', title: 'lost writes acknowledged more than down-after after its start', unit: 'count' },
 ]
 
-/** These goals apply to the default and to the durable client. */
+/** These goals apply with and without `durable`. */
 const SCRIPT_GOALS: Readonly<Record<string, Goal>> = {
   'planned-scripts-lost': NONE,
   'planned-scripts-downtime': { median: 250 },

@@ -24,9 +24,7 @@ const loadCopy = (): (new (options: object) => IORedis) => {
 }
 
 const open = (contestant: Contestant, target: SentinelOptions): IORedis =>
-  contestant === 'ioredis'
-    ? new IORedis(target)
-    : new (loadCopy())({ ...target, ...(contestant === 'durable' && { durable: true }) })
+  contestant === 'ioredis' ? new IORedis(target) : new (loadCopy())({ ...target, durable: contestant === 'durable' })
 
 const clients: IORedis[] = []
 let timers: NodeJS.Timeout[] = []

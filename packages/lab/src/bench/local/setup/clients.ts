@@ -6,7 +6,6 @@ import {
   iovalkey,
   iovalkeyFailoverDetector,
   nodeRedis,
-  switchmaster,
   switchmasterDurable,
   switchmasterIsolationFence,
 } from '@switchmaster/e2e'
@@ -30,6 +29,7 @@ const tuned = (library: 'ioredis' | 'iovalkey', timeouts?: typeof IOREDIS_TIMEOU
   },
 })
 
+const switchmaster = switchmasterWith('switchmaster', { durable: false })
 const durableTrue = switchmasterWith('switchmaster-durable-true', { durable: true })
 const ioredisTuned = tuned('ioredis')
 const ioredisTimeouts = tuned('ioredis', IOREDIS_TIMEOUTS)
@@ -92,7 +92,7 @@ export const FENCED: string = switchmasterIsolationFence.name
 /** The one that waits for a replica. */
 export const DURABLE: string = durableTrue.name
 
-/** Ours as it comes. */
+/** Ours with `durable: false`. */
 export const OURS: string = switchmaster.name
 
 /** Without timeouts, a tuned peer waits for a silent sentinel until its machine returns. These variants have them. */

@@ -108,7 +108,7 @@ export const openDriver = async (
   const direct = { host, port, ...(commandTimeout && { commandTimeout }), ...(keyPrefix && { keyPrefix }) }
   switch (contestant) {
     case 'switchmaster':
-      return ioredisDriver(new (await import(PUBLISHED)).Redis({ sentinels, name, ...options }))
+      return ioredisDriver(new (await import(PUBLISHED)).Redis({ sentinels, name, durable: false, ...options }))
     case 'ioredis':
       return ioredisDriver(new (await import('ioredis')).Redis(direct))
     case 'ioredis-pipelining':

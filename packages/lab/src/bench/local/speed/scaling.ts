@@ -38,7 +38,7 @@ const codeOf = (error: unknown): unknown => (error instanceof Error ? Reflect.ge
 
 const connect = async (cluster: LocalCluster, options: Options = {}): Promise<Redis> => {
   const sentinels = cluster.sentinels.map(({ host, port }) => ({ host, port }))
-  const redis = new Redis({ sentinels, name: cluster.masterName, ...options })
+  const redis = new Redis({ sentinels, name: cluster.masterName, durable: false, ...options })
   await redis.flushall()
   return redis
 }
