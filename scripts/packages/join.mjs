@@ -35,18 +35,18 @@ const apart = {
 /** The features that a client loads with `require()` on first use. The bundler would put them into the file that it always loads. */
 const ON_FIRST_USE = [
   'cache/client-cache',
-  'durable/durable',
-  'durable/durable-writes',
-  'once/exactly-once',
+  'durable/method/durable',
+  'durable/method/durable-writes',
   'reads/client-reads',
   'switchover/switchover',
 ]
 
 /** What every client loads is one file. The features' error classes belong to it, because the package exports them. */
 const isCore = (path) => {
-  const [first, name] = relative('src', path).split(sep)
-  const isFeature = ON_FIRST_USE.some((feature) => dirname(feature) === first) && name !== 'errors.ts'
-  return first !== 'index.ts' && !isFeature
+  const parts = relative('src', path).split(sep)
+  const isIn = (feature) => parts.join('/').startsWith(`${dirname(feature)}/`)
+  const isFeature = ON_FIRST_USE.some(isIn) && parts.at(-1) !== 'errors.ts'
+  return parts[0] !== 'index.ts' && !isFeature
 }
 const codeSplitting = { groups: [{ name: 'core', test: isCore }] }
 

@@ -64,12 +64,12 @@ export const paired = [
   `${CLIENT}/credentials/sentinel-{auth,credentials}.test.ts`,
   `${CLIENT}/delivery/{corners,ordered-retry,readonly,refusals,refused-transactions,resend}.test.ts`,
   `${CLIENT}/delivery/{fence-bounds,held-commands,outcomes}.test.ts`,
-  `${CLIENT}/durable/durable-isolation.test.ts`,
+  `${CLIENT}/durable/method/durable-isolation.test.ts`,
   `${CLIENT}/ioredis/arguments.test.ts`,
   `${CLIENT}/messages/{commands,faults}.test.ts`,
-  `${CLIENT}/once/{durable-returning-master,undone-promotion}.test.ts`,
-  `${CLIENT}/once/{batches,lost-connection,mixed-traffic,overtaken,replies,unobservable}.test.ts`,
-  `${CLIENT}/once/{late-message,unbatched,waiting-pops}.test.ts`,
+  `${CLIENT}/durable/{durable-returning-master,undone-promotion}.test.ts`,
+  `${CLIENT}/durable/{batches,lost-connection,mixed-traffic,overtaken,replies,unobservable}.test.ts`,
+  `${CLIENT}/durable/{late-message,unbatched,waiting-pops}.test.ts`,
   `${CLIENT}/options/connection-options.test.ts`,
   `${CLIENT}/promotion/unheard-sentinel.test.ts`,
   `${CLIENT}/pubsub/handover.test.ts`,
@@ -109,7 +109,7 @@ export const publishedAtNight = [
   // Not those with clients at several places: each of these loads a copy of its own.
   `${HARNESS}/scenarios/!(12|19|22|23|24)-*.test.ts`,
   // These use the chunks that are loaded on demand.
-  `${CLIENT}/{delivery/failover,durable/durable,pool/pool,switchover/switchover}.test.ts`,
+  `${CLIENT}/{delivery/failover,durable/method/durable,pool/pool,switchover/switchover}.test.ts`,
   `${CLIENT}/reads/**/*.test.ts`,
 ]
 

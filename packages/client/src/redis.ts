@@ -6,7 +6,7 @@ import { type CloseOptions, closeClient } from './connection/goodbye.js'
 import { abortable } from './delivery/abortable.js'
 import { type CallOptions, type Commands, commandsWith } from './delivery/with.js'
 import { duplicateOf, optionsOfDuplicate } from './duplicate.js'
-import type { Durable, DurableOptions } from './durable/durable.js'
+import type { Durable, DurableOptions } from './durable/method/durable.js'
 import type { MappingOf, ReplyMapping } from './ioredis/reply-mapping.js'
 import type { FromOptions, ReadFrom } from './options/reads.js'
 import { standaloneOf } from './options/resolved.js'
@@ -110,8 +110,9 @@ export class Redis<M extends ReplyMapping = 'legacy'> extends Client<M> {
    */
   durable(options: DurableOptions): Durable {
     const insides = insidesOf(this)
-    const { durableCommands } = require('./durable/durable.js') as typeof import('./durable/durable.js')
-    const { DurableWrites } = require('./durable/durable-writes.js') as typeof import('./durable/durable-writes.js')
+    const { durableCommands } = require('./durable/method/durable.js') as typeof import('./durable/method/durable.js')
+    const { DurableWrites } =
+      require('./durable/method/durable-writes.js') as typeof import('./durable/method/durable-writes.js')
     insides.durable ??= new DurableWrites({
       parent: insides,
       isStandalone: standaloneOf(insides.origin.resolved) !== undefined,

@@ -16,9 +16,9 @@ import { DirectRetries } from './delivery/direct-retries.js'
 import { internalCommand } from './delivery/history.js'
 import { UNTRACKED } from './delivery/options.js'
 import { Recovery } from './delivery/recovery.js'
+import { ExactlyOnce } from './durable/exactly-once.js'
 import type { Adapter } from './ioredis/adapter.js'
 import { LossReporter } from './loss/reporter.js'
-import { ExactlyOnce } from './once/exactly-once.js'
 import { type ResolvedSentinel, standaloneOf } from './options/resolved.js'
 import type { Timing } from './options/types.js'
 import { Subscriber } from './pubsub/subscriber.js'
@@ -81,7 +81,7 @@ const ORDER: ReadonlyArray<Exclude<keyof Stages, 'loss'>> = [
   'retries',
   // delivery/recovery.ts. status, flush: decides when to reconnect, and explains why commands are given up.
   'recovery',
-  // once/exactly-once.ts, with `durable` or `resend: 'once'`. write, receive, status: sends batches that update a marker.
+  // durable/exactly-once.ts, with `durable` or `resend: 'once'`. write, receive, status: sends batches that update a marker.
   'once',
 ]
 

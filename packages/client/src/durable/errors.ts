@@ -1,126 +1,91 @@
-import { type ErrorDetails, SwitchmasterError } from '../base/errors.js'
-import { LEASE_EXPIRED } from '../replication/replica-counter.js'
+import { SwitchmasterError, UncertainWriteError } from '../base/errors.js'
+import { warnOnce } from '../base/warn.js'
+import type { Count } from '../replication/count.js'
+import type { Verdict } from './doubt.js'
+import { DurabilityError } from './durability-error.js'
 
-type DurabilityCode = 'DURABILITY_NOT_REACHED' | 'NOT_ENOUGH_REPLICAS'
-
-/**
- * A write did not reach the required number of replicas.
- *
- * - `DURABILITY_NOT_REACHED`: the master executed the write, but `outcome` is `unknown` because a failover can lose it.
- *   `reached` is `undefined` if the connection was lost or the master changed before the count was known.
- * - `NOT_ENOUGH_REPLICAS`: the write was not sent.
- *
- * @example
- * ```ts
- * await redis.durable({ replicas: 2, timeoutMs: 500 }).set('k', 'v').catch((error) => {
- *   if (error instanceof DurabilityError && error.code === 'DURABILITY_NOT_REACHED' && error.reached === 1) return
- *   throw error
- * })
- * ```
- */
-export class DurabilityError extends SwitchmasterError {
-  /** The required number of replicas. */
-  readonly asked: number
-  /** The replicas that acknowledged in time or, for `NOT_ENOUGH_REPLICAS`, are available. `undefined` if unknown. */
-  readonly reached: number | undefined
-  /** The master's reply, as the call would have returned it. `undefined` if the client does not have it. */
-  readonly reply: unknown
-
-  constructor(
-    code: DurabilityCode,
-    message: string,
-    asked: number,
-    reached: number | undefined,
-    details?: ErrorDetails & { readonly reply?: unknown },
-  ) {
-    super(code, message, details)
-    this.asked = asked
-    this.reached = reached
-    this.reply = details?.reply
-  }
-
-  static override [Symbol.hasInstance](value: unknown): boolean {
-    return (
-      value instanceof SwitchmasterError &&
-      (value.code === 'DURABILITY_NOT_REACHED' || value.code === 'NOT_ENOUGH_REPLICAS')
-    )
-  }
-}
-
-const replicas = (count: number): string => `${count} ${count === 1 ? 'replica' : 'replicas'}`
-
-/** What else is known of a write that too few replicas have acknowledged. */
-interface Circumstances {
-  /** Why the count is unknown. */
-  readonly cause?: unknown
-  /** Why a replica does not count, or why more replicas are required than were asked for. */
-  readonly reason?: string | undefined
-  readonly reply?: unknown
-}
-
-const aside = (reason: string | undefined): string => (reason ? ` (${reason})` : '')
-
-export const notReached = (
-  asked: number,
-  timeoutMs: number,
-  reached: number | undefined,
-  { cause, reason, reply }: Circumstances = {},
-): DurabilityError => {
-  const found =
-    reached === undefined
-      ? `it is unknown whether ${replicas(asked)} received it ` +
-        `(${cause instanceof Error ? cause.message : 'the connection was lost'})`
-      : `${reached} of ${replicas(asked)} acknowledged it within ${timeoutMs} ms${aside(reason)}`
-  return new DurabilityError(
-    'DURABILITY_NOT_REACHED',
-    `the master executed the write, but ${found}: it can be lost in a failover; retry it only if it is idempotent`,
-    asked,
-    reached,
-    { cause, reply, outcome: 'unknown' },
+export const replyGone = (name: string): SwitchmasterError =>
+  new SwitchmasterError(
+    'REPLY_LOST',
+    `${name.toUpperCase()} was executed once, but the connection was lost before its reply: do not repeat it`,
+    { outcome: 'executed' },
   )
-}
 
-/** With the option `durable`, a write has no reply and no count until the replicas confirm it. */
-export const notConfirmed = (asked: number, timeoutMs: number, why?: string): DurabilityError =>
-  new DurabilityError(
-    'DURABILITY_NOT_REACHED',
-    `the write was sent, but ${replicas(asked)} did not confirm it within ${timeoutMs} ms${aside(why)}: it may have been executed, ` +
-      'and can be lost in a failover; retry it only if it is idempotent',
-    asked,
-    undefined,
+export const readOverwritten = (name: string): SwitchmasterError =>
+  new SwitchmasterError(
+    'REPLY_LOST',
+    `the connection was lost before the reply to ${name.toUpperCase()}, and a later write of this client may have ` +
+      'overwritten or removed what it has read, so it was not retried',
     { outcome: 'unknown' },
   )
 
-export const notAcknowledging = (asked: number, reached: number, timeoutMs: number, reason?: string): DurabilityError =>
+export const readUnconfirmed = (name: string, ms: number, shortage: Count | undefined): SwitchmasterError =>
   new DurabilityError(
-    'NOT_ENOUGH_REPLICAS',
-    `the option durable requires ${replicas(asked)}, but ${reached} kept up with the master for ${timeoutMs} ms` +
-      `${aside(reason)}, so the write was not sent: retry later, or require fewer replicas`,
-    asked,
-    reached,
+    'DURABILITY_NOT_REACHED',
+    `${name.toUpperCase()} has found entries that too few replicas have confirmed within ${ms} ms` +
+      `${shortage?.reason ? ` (${shortage.reason})` : ''}, so a failover could remove them: read them again later`,
+    shortage?.required ?? 1,
+    shortage?.reached,
+    { outcome: 'unknown' },
   )
 
-export const notEnough = (asked: number, available: number, reason?: string): DurabilityError =>
-  new DurabilityError(
-    'NOT_ENOUGH_REPLICAS',
-    `durable() requires ${replicas(asked)}, but ${available} ${available === 1 ? 'is' : 'are'} available` +
-      `${aside(reason)}, so the write was not sent: retry later, or require fewer replicas`,
-    asked,
-    available,
+export const masterInDoubt = (name: string, ms: number): SwitchmasterError =>
+  new SwitchmasterError(
+    'QUORUM_LOST',
+    `for ${ms} ms, neither the sentinels nor the replicas have shown that this node is still the master, so ` +
+      `${name.toUpperCase()} was not sent: retry it, or set failover.isolation to 'serve' to accept stale data`,
   )
 
-export const notSentInTime = (asked: number, timeoutMs: number, why?: string): DurabilityError =>
-  new DurabilityError(
-    'NOT_ENOUGH_REPLICAS',
-    `the write was not sent within ${timeoutMs} ms${aside(why)}: retry later`,
-    asked,
-    0,
+export const fallenBehind = (ms: number): SwitchmasterError =>
+  new SwitchmasterError(
+    'HELD_TOO_MUCH',
+    `commands have been issued faster than the servers confirm them for ${Math.ceil(ms / 1000)} s, so this command was ` +
+      'not sent: issue fewer at a time, or spread them over more connections',
   )
 
-export const notLeased = (asked: number): DurabilityError =>
-  new DurabilityError(
-    'NOT_ENOUGH_REPLICAS',
-    `the command was not sent (${LEASE_EXPIRED}): retry when the replicas or the sentinels are reachable again`,
-    asked,
-    0,
+const REASONS: Readonly<Record<Extract<Verdict, { type: 'unknown' }>['because'] | 'marker-refused', string>> = {
+  'marker-missing': "the client's marker key is missing on the master (evicted, flushed, expired or not replicated)",
+  'marker-refused': "the master refuses the client's marker key",
+  unbatched: 'it had to be sent outside a batch, so the marker does not show whether this master has it',
+  'unknown-script': 'the client cannot tell whether the server had that script',
+  'waiting-pop': 'the server does not show whether it was served while it waited',
+  message: 'the replaced master, which was too slow to reply, may still pass it to its subscribers',
+  overtaken: 'a later transaction has run, but the marker has no proof that this command has run too',
+}
+
+export const undecided = (name: string, because: keyof typeof REASONS): SwitchmasterError =>
+  new UncertainWriteError(
+    `the connection was lost before the reply to ${name.toUpperCase()}, and ${REASONS[because]}: the command may ` +
+      'have been executed, so it was not retried',
+  )
+
+export const undecidedInTime = (name: string, ms: number, cause: Error | undefined): SwitchmasterError =>
+  new UncertainWriteError(
+    `${name.toUpperCase()} was sent before a failover or a lost connection, and no master has confirmed or ` +
+      `accepted it within ${ms} ms: check whether it took effect before you repeat it`,
+    { cause },
+  )
+
+const markerRights = (pattern: string, needsWait: boolean): string =>
+  `Grant ~${pattern} +watch +multi +exec +zadd +zscore +pexpire +del${needsWait ? ' +wait' : ''}, or set marker.prefix ` +
+  'to one that the user may write'
+
+export const markerForbidden = (pattern: string, isDurable: boolean, cause: Error): SwitchmasterError =>
+  new SwitchmasterError(
+    'MARKER_NOT_PERMITTED',
+    `the server refuses a command or the marker key that ${isDurable ? 'durable' : "resend: 'once'"} needs ` +
+      `(${cause.message.trim()}). ${markerRights(pattern, isDurable)}`,
+    { cause },
+  )
+
+/** The name of the key is left out, so that all clients of a process have one warning. */
+export const explainUnmarked = (pattern: string, { message }: Error): string =>
+  'a write whose connection is lost can reject with UNCERTAIN_WRITE, because the server refuses the marker key or a ' +
+  `command for it (${message.replace(/'[^']*\/[^']*' ?|, with args.*/g, '').trim()}). ${markerRights(pattern, false)}`
+
+export const warnOfUnkeptReplies = (cause: Error): void =>
+  warnOnce(
+    'SWITCHMASTER_REPLIES_NOT_KEPT',
+    `A write whose connection is lost can reject with REPLY_LOST, because this Redis user ` +
+      `may not store replies (${cause.message}). Grant +eval +evalsha +zrangebyscore +zremrangebyscore.`,
   )

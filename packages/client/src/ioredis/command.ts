@@ -212,7 +212,7 @@ export class Command implements Sendable {
   position: unknown
   markedBefore: unknown
   offset: unknown
-  /** once/exactly-once.ts */
+  /** durable/exactly-once.ts */
   doubt: unknown
   /** reads/read.ts */
   route: unknown

@@ -1,5 +1,5 @@
+import type { PopUncertainEvent } from '../durable/uncertain-pop.js'
 import type { WritesLostEvent } from '../loss/report.js'
-import type { PopUncertainEvent } from '../once/uncertain-pop.js'
 
 /** A connection was not released within `borrowLimitMs`. */
 export interface BorrowOverdueEvent {

@@ -6,12 +6,12 @@ import { specOf } from '../commands/spec.js'
 import type { TopologyConnector } from '../connection/connector.js'
 import type { Delivery } from '../delivery/delivery.js'
 import { markWritten } from '../delivery/history.js'
+import type { HiddenKeys } from '../durable/hidden-keys.js'
 import type { Adapter } from '../ioredis/adapter.js'
 import type { Sendable } from '../ioredis/command.js'
 import type { ReplyMapping } from '../ioredis/reply-mapping.js'
 import type { Send, Stage } from '../ioredis/stage.js'
 import { commandsThrough, redirect, type ViewSend } from '../ioredis/views.js'
-import type { HiddenKeys } from '../once/hidden-keys.js'
 import {
   checkReadFrom,
   FROM_OPTIONS,

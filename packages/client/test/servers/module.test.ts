@@ -73,7 +73,7 @@ it.each([
       'lru.min',
       'client/dist/cache',
       'client/dist/reads',
-      'client/dist/durable/durable',
+      'client/dist/durable/method',
       'client/dist/switchover/switchover.js',
     ],
   ],

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto'
 import type { Address } from '../../base/address.js'
 import { reasonOf } from '../../base/excerpt.js'
-import { prefixOfUser } from '../../once/names.js'
+import { prefixOfUser } from '../../durable/names.js'
 import { MARKER_PREFIX } from '../../options/once.js'
 import type { ResolvedSentinel } from '../../options/resolved.js'
 import { isForbidden } from './ask.js'

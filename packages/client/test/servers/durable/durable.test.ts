@@ -1,175 +1,265 @@
-import { setTimeout as sleep } from 'node:timers/promises'
-import { DurabilityError, Redis } from '@switchmaster/client'
-import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from 'vitest'
-import { until } from '../../../../e2e/src/base/wait.js'
-import { type LocalCluster, type LocalNode, startLocal } from '../../../../e2e/src/index.js'
-import { codeOf, connectionsOf, errorsOf, next, optionsFor, rejection, watchUncaught } from '../support.js'
+import type { PopUncertainEvent, Redis } from '@switchmaster/client'
+import { Pipeline } from 'ioredis'
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest'
+import type { LocalNode } from '../../../../e2e/src/index.js'
+import { atNight } from '../../../../e2e/test/rounds.js'
+import { holdFailover, ready, valueOn } from '../delivery/staged.js'
+import { failOver, next } from '../support.js'
+import { reading } from './reading.js'
+import { result, results, Stage } from './stage.js'
 
-let cluster: LocalCluster
-let uncaught: ReturnType<typeof watchUncaught>
-beforeAll(async () => {
-  cluster = await startLocal({ replicas: 2, sentinels: 3, downAfterMs: 3000 })
-})
+let stage: Stage
 beforeEach(async () => {
+  stage = await Stage.start(2)
+  await ready(stage.cluster)
+})
+afterEach(() => stage?.close())
+
+const executed = (key: string, value: string) =>
+  stage.until('the master to execute the write', async () => (await stage.ask('GET', key)) === value)
+
+it('counts replicas, and tells an executed write from one that it has kept back', async () => {
+  const { cluster } = stage
+  const all = await stage.client({ durable: { replicas: 'all', timeoutMs: 400 } })
+  const majority = await stage.client({ durable: { replicas: 'majority' } })
+  expect(await all.incr('n')).toBe(1)
+  for (const node of cluster.replicas) expect(await valueOn(cluster, node, 'n')).toBe('1')
+
+  const frozen = cluster.replicas[0] as LocalNode
+  await cluster.pause(frozen)
+  const first = result(all.incr('n'))
+  await executed('n', '2')
+  await stage.overdue(all)
+  expect(await results([first, all.incr('n'), all.get('n')])).toEqual([
+    'DURABILITY_NOT_REACHED unknown',
+    'NOT_ENOUGH_REPLICAS not-executed',
+    '2',
+  ])
+  expect(await majority.incr('n')).toBe(3)
+  const perCall = (replicas: 'majority' | 'all') => result(majority.durable({ replicas, timeoutMs: 200 }).set('k', 1))
+  expect(await perCall('majority')).toBe('OK')
+  expect(await perCall('all')).toMatch(/^(DURABILITY_NOT_REACHED unknown|NOT_ENOUGH_REPLICAS not-executed)$/)
+  await cluster.resume(frozen)
+  await ready(cluster)
+  expect(await all.incr('n')).toBe(4)
+})
+
+it.each(['unpatched', 'patched'])('answers every command behind a second exec() during lag (%s)', async (exec) => {
+  const { cluster } = stage
+  // With a patch, ioredis' own class sends the pipeline.
+  const patch = exec === 'patched' ? vi.spyOn(Pipeline.prototype, 'exec') : undefined
+  onTestFinished(() => patch?.mockRestore())
+  const redis = await stage.client({ durable: true })
+  await redis.incr('n')
+  for (const replica of cluster.replicas) await cluster.pause(replica)
+  const first = redis.incr('n')
+  await redis.get('other')
+  const pipeline = redis.pipeline().get('other')
+  const later = [pipeline.exec(), redis.incr('n'), pipeline.exec(), redis.incr('n')]
+  await redis.get('other')
+  for (const replica of cluster.replicas) await cluster.resume(replica)
+  expect(await Promise.all([first, ...later])).toEqual([2, [[null, null]], 3, [[null, null]], 4])
+  expect(redis.stats().reconnects).toBe(0)
+})
+
+it('holds writes without an offline queue when a demotion ends its WAIT', async () => {
+  const { cluster } = stage
+  const redis = await stage.client({ durable: true, enableOfflineQueue: false })
+  await redis.incr('n')
+  for (const replica of cluster.replicas) await cluster.pause(replica)
+  const first = result(redis.incr('n'))
+  await stage.blocked()
+  const closed = next(redis, 'close')
+  await stage.ask('REPLICAOF', '127.0.0.1', 0)
+  await closed
+  const second = result(redis.incr('n'))
+  await stage.ask('REPLICAOF', 'NO', 'ONE')
+  for (const replica of cluster.replicas) await cluster.resume(replica)
+  expect([await first, await second]).toEqual([2, 3])
+})
+
+it('confirms a burst in two groups, and sends both at disconnect()', async () => {
+  // A process that has stalled for 25 ms sends nothing in the middle of a burst.
+  using _neverStalls = vi.spyOn(reading, 'isRecent', 'get').mockReturnValue(true)
+  // The loss sampler's WAIT would count as a round.
+  const redis = await stage.client({ durable: true, failover: { reportLoss: false } })
+  const burst = () => Array.from({ length: 600 }, () => redis.incr('n'))
+  await redis.incr('n')
+  const before = await stage.calls('wait')
+  expect(await Promise.all(burst())).toEqual(Array.from({ length: 600 }, (_, index) => index + 2))
+  expect(await stage.calls('wait')).toBeGreaterThanOrEqual(before + 2)
+  // The first group's WAIT then blocks, with the second group behind it.
+  for (const node of stage.cluster.replicas) await stage.cluster.pause(node)
+  expect(await redis.get('n')).toBe('601')
+  const unawaited = results(burst())
+  redis.disconnect()
+  await executed('n', '1201')
+  await unawaited
+})
+
+it('delivers the real reply of a write that the next master has inherited', async () => {
+  const { cluster } = stage
+  const redis = await stage.client({ durable: { replicas: 2 } })
+  await redis.set('n', 41)
+  const [old, frozen, healthy] = [cluster.master, ...cluster.replicas] as [LocalNode, LocalNode, LocalNode]
+  await cluster.pause(frozen)
+  const answers = results([redis.get('n'), redis.incr('n'), redis.get('n'), redis.incr('n')])
+  await stage.until('a replica to have it', async () => (await valueOn(cluster, healthy, 'n')) === '43')
+  await cluster.kill(old)
+  await cluster.resume(frozen)
+  await stage.until('a new master', () => redis.topology.master?.port !== stage.relays.of(old).place.port)
+  await cluster.start(old)
   await cluster.waitHealthy({ hurry: true })
-  uncaught = watchUncaught()
+  expect([await answers, await redis.get('n')]).toEqual([['41', 42, '42', 43], '43'])
 })
-afterEach(() => {
-  uncaught.stop()
-  expect(uncaught.seen).toEqual([])
-})
-afterAll(() => cluster?.close())
 
-const clientOf = (more: object = {}): Redis => {
-  const redis = new Redis(optionsFor(cluster, more))
-  errorsOf(redis)
-  return redis
-}
-
-/** The first write finds the topology known, and its connection open. */
-const warmedUp = async (more: object = {}): Promise<Redis> => {
-  const redis = clientOf(more)
-  await redis.ping()
-  await redis.durable({ replicas: 1, timeoutMs: 1000 }).set('warm', 'up')
-  return redis
-}
-
-const frozen = async <T>(nodes: readonly LocalNode[], during: () => Promise<T>): Promise<T> => {
-  for (const node of nodes) await cluster.pause(node)
-  try {
-    return await during()
-  } finally {
-    for (const node of nodes) await cluster.resume(node)
+it('rejects the cursor of a first SCAN page that the next master has inherited', async () => {
+  const { cluster } = stage
+  const redis = await stage.client()
+  await redis.mset(Array.from({ length: 200 }, (_, i) => [`k${i}`, '']).flat())
+  const meanwhile = async () => {
+    for (const node of cluster.replicas)
+      await stage.until('the replica', async () => (await valueOn(cluster, node, 'k0')) === 'new')
+    await Promise.all([next(redis.topology, 'switched'), cluster.failover()])
   }
+  const issue = () => Promise.all([redis.scan(0, 'COUNT', 5), redis.set('k0', 'new')])
+  const [[cursor]] = await stage.loseReplies(issue, { meanwhile })
+  await expect(redis.scan(cursor)).rejects.toMatchObject({ code: 'CURSOR_INVALID' })
+})
+
+it('executes a write again that no replica had, and acknowledges it only then', async () => {
+  const { cluster } = stage
+  const redis = await stage.client({ durable: { replicas: 1 } })
+  await redis.set('n', 41)
+  await ready(cluster)
+  await stage.ask('ACL', 'SETUSER', 'default', '-psync', '-sync')
+  await stage.ask('CLIENT', 'KILL', 'TYPE', 'replica')
+  const answer = result(redis.incr('n'))
+  await executed('n', '42')
+  await cluster.kill(cluster.master)
+  expect([await answer, await redis.get('n'), redis.stats().lost.atMost]).toEqual([42, '42', 0])
+})
+
+it.each([{}, ...atNight({ durable: { replicas: 1 } })])(
+  'a failover and a switchover are invisible with %j',
+  async (options) => {
+    const { cluster } = stage
+    const redis = await stage.client({ ...options, natMap: undefined })
+    let isRunning = true
+    const writers = Array.from({ length: 8 }, async (_, writer) => {
+      for (let expected = 1; isRunning; expected++) {
+        const replies = await Promise.all([redis.get(`n${writer}`), redis.incr(`n${writer}`)])
+        expect([Number(replies[0]), replies[1]]).toEqual([expected - 1, expected])
+      }
+    })
+    const changes = (async () => {
+      await failOver(cluster, redis)
+      await cluster.waitHealthy({ hurry: true })
+      await redis.switchover()
+      await redis.incr('after')
+    })().finally(() => {
+      isRunning = false
+    })
+    await Promise.all([...writers, changes])
+  },
+)
+
+it("'all' asks for no more replicas than there are after a switchover", async () => {
+  const redis = await stage.client({ durable: { replicas: 'all', timeoutMs: 5000 }, natMap: undefined })
+  await redis.switchover()
+  await stage.cluster.waitHealthy({ hurry: true })
+  expect(await result(redis.incr('n'))).toBe(1)
+})
+
+it('delivers the element of a pop that was served just before the writes were paused', async () => {
+  const redis = await stage.client({ durable: { replicas: 1 }, natMap: undefined })
+  const operator = await stage.client({ resend: 'safe', natMap: undefined })
+  const popped = result(redis.blpop('list', 0))
+  await stage.until('the pop to block', async () =>
+    /blocked_clients:1/.test(String(await stage.ask('INFO', 'clients'))),
+  )
+  await operator.pipeline().rpush('list', 'a').call('client', 'pause', 10_000, 'write').exec()
+  await ready(stage.cluster)
+  await stage.cluster.failover()
+  expect(await popped).toEqual(['list', 'a'])
+})
+
+it('keeps a write that is in doubt through a failover that outlasts fenceTimeoutMs', async () => {
+  const { cluster } = stage
+  const redis = await stage.client({ failover: { fenceTimeoutMs: 100 }, db: 1 })
+  await redis.set('n', 1)
+  const delay = stage.relay.delay()
+  const answer = result(redis.incr('n'))
+  await stage.until('the write to be sent', () => delay.held().includes('eval'))
+  const nodeAt = (port: number) => cluster.nodes.find((node) => stage.relays.of(node).place.port === port)
+  const meanwhile = async () => {
+    const reconnected = next(redis, 'ready')
+    delay.abandon()
+    await reconnected
+    expect(await result(redis.incr('later'))).toBe('FENCE_TIMEOUT not-executed')
+  }
+  await holdFailover(cluster, redis, meanwhile, nodeAt)
+  expect(await answer).toBe(2)
+})
+
+it('reaches its time limit although its connection is cut more often than that', async () => {
+  const redis = await stage.client({ durable: { timeoutMs: 1000 } })
+  await redis.incr('n')
+  for (const replica of stage.cluster.replicas) await stage.cluster.pause(replica)
+  using _cuts = setInterval(() => stage.relay.cut(), 500)
+  expect(await result(redis.incr('n'))).toMatch(/ unknown$/)
+})
+
+it.each([
+  ['blpop', 'jobs', 0],
+  ['blpop', 'other', 'jobs', 0],
+  ['lpop', 'jobs'],
+  ['blmove', 'jobs', 'to', 'left', 'left', 0],
+])('gives a worker that disconnects the job that its %s has taken', async (name, ...args) => {
+  await stage.ask('RPUSH', 'jobs', 'first', 'second')
+  // A relay would close both directions at once.
+  const redis = await stage.client({ durable: true, natMap: undefined })
+  await redis.call(name, ...args)
+  const last = result(redis.call(name, ...args))
+  redis.disconnect()
+  expect([await last].flat().at(-1)).toBe('second')
+})
+
+it('gives a worker that closes during a pause the job that has just arrived', async () => {
+  const [worker, admin] = [await stage.client({ durable: true }), await stage.client({ resend: 'none' })]
+  const pop = result(worker.blpop('jobs', 0))
+  await stage.blocked()
+  await admin.pipeline().rpush('jobs', 'job').call('client', 'pause', 5000, 'write').exec()
+  await worker.close({ drainMs: 300 })
+  await stage.ask('CLIENT', 'UNPAUSE')
+  expect(await pop).toEqual(['jobs', 'job'])
+})
+
+/** A pop has been answered, and its reply waits for replicas that are frozen. */
+const takeUnconfirmed = async (worker: Redis) => {
+  await worker.rpush('jobs', 'job')
+  for (const replica of stage.cluster.replicas) await stage.cluster.pause(replica)
+  const answer = result(worker.blpop('jobs', 0))
+  await stage.until('the pop', async () => (await stage.ask('LLEN', 'jobs')) === 0)
+  // At most two rounds are outstanding, so the client has read the reply before it sends a third.
+  const waits = await stage.calls('wait')
+  await stage.until('further rounds', async () => (await stage.calls('wait')) > waits + 2)
+  return { answer }
 }
 
-it('resolves with the own reply of the command, once the replicas hold it', async () => {
-  await using redis = await warmedUp({ keyPrefix: 'p:' })
-  const durable = redis.durable({ replicas: 2, timeoutMs: 1000 })
-  expect(await durable.set('k', 'v')).toBe('OK')
-  for (const node of cluster.nodes) expect(await cluster.command(node, 'GET', 'p:k')).toBe('v')
-  expect(await durable.incrby('n', 5)).toBe(5)
-  expect(await durable.hset('h', { a: 1 })).toBe(1)
-  expect(await durable.getBuffer('k')).toEqual(Buffer.from('v'))
-  expect(await durable.call('SET', 'raw', '1')).toBe('OK')
-  expect(await new Promise((resolve) => durable.incr('n', (_error, reply) => resolve(reply)))).toBe(6)
+it('gives a worker that disconnects between two connections the job that it has taken', async () => {
+  const worker = await stage.client({ durable: true, retryStrategy: () => 60_000 })
+  const { answer } = await takeUnconfirmed(worker)
+  worker.once('reconnecting', () => worker.disconnect())
+  stage.relay.cut()
+  expect(await answer).toEqual(['jobs', 'job'])
 })
 
-it('scripts that were defined on the client are there as well', async () => {
-  await using redis = await warmedUp()
-  redis.defineCommand('twice', {
-    lua: "redis.call('INCR', KEYS[1]); return redis.call('INCR', KEYS[1])",
-    numberOfKeys: 1,
-  })
-  const durable = redis.durable({ replicas: 1, timeoutMs: 1000 }) as unknown as { twice(key: string): Promise<number> }
-  expect(await durable.twice('counter')).toBe(2)
-})
-
-it('writes to the database that the client has selected', async () => {
-  await using redis = await warmedUp()
-  await redis.select(5)
-  await redis.durable({ replicas: 1, timeoutMs: 1000 }).set('in-5', 'yes')
-  expect(await redis.get('in-5')).toBe('yes')
-})
-
-it('too few replicas in time: the error says how many had it, and that the master has executed it', async () => {
-  await using redis = await warmedUp()
-  const error = await frozen(cluster.replicas.slice(0, 1), () =>
-    rejection(redis.durable({ replicas: 2, timeoutMs: 200 }).set('half', '1')),
-  )
-  expect(error).toBeInstanceOf(DurabilityError)
-  expect(error).toMatchObject({ code: 'DURABILITY_NOT_REACHED', outcome: 'unknown', asked: 2, reached: 1, reply: 'OK' })
-  expect(await redis.get('half')).toBe('1')
-})
-
-it('more replicas than there are: a typed error at once, and nothing is sent', async () => {
-  await using redis = await warmedUp()
-  const from = performance.now()
-  const error = await rejection(redis.durable({ replicas: 3, timeoutMs: 5000 }).set('never', '1'))
-  expect(performance.now() - from).toBeLessThan(100)
-  expect(error).toMatchObject({ code: 'NOT_ENOUGH_REPLICAS', outcome: 'not-executed', asked: 3, reached: 2 })
-  expect(await redis.exists('never')).toBe(0)
-})
-
-it('one that nobody waits for ends no program when it is rejected, and the client tells of it', async () => {
-  await using redis = await warmedUp()
-  const told = next(redis, 'rejected')
-  void redis.durable({ replicas: 3, timeoutMs: 5000 }).set('never', '1')
-  expect(codeOf(await told)).toBe('NOT_ENOUGH_REPLICAS')
-  // Rejections that nobody handles are told after the microtasks of a turn.
-  await new Promise(setImmediate)
-})
-
-it('an error reply is passed on as it is', async () => {
-  await using redis = await warmedUp()
-  await redis.set('text', 'x')
-  expect(await rejection(redis.durable({ replicas: 1, timeoutMs: 500 }).incr('text'))).toMatchObject({
-    message: expect.stringContaining('not an integer'),
-  })
-})
-
-it('many writes are under way at once, and one that waits holds up nobody else', async () => {
-  await using redis = await warmedUp()
-  const durable = redis.durable({ replicas: 2, timeoutMs: 300 })
-  const from = performance.now()
-  await Promise.all(Array.from({ length: 2000 }, (_, n) => durable.rpush('many', n)))
-  console.log(`2000 durable writes in ${Math.round(performance.now() - from)} ms`)
-  const before = performance.now()
-  await frozen(cluster.replicas, async () => {
-    const stuck = Array.from({ length: 50 }, (_, n) => rejection(durable.rpush('stuck', n)))
-    expect(await redis.ping()).toBe('PONG')
-    expect(performance.now() - before).toBeLessThan(200)
-    expect((await Promise.all(stuck)).map(codeOf)).toEqual(Array(50).fill('DURABILITY_NOT_REACHED'))
-  })
-  expect(performance.now() - before).toBeLessThan(1500)
-})
-
-it('a connection that is lost in between is no proof: the next one may be to a server that never got the write', async () => {
-  await using redis = await warmedUp({ connectionName: 'split' })
-  await frozen(cluster.replicas, async () => {
-    const writing = rejection(redis.durable({ replicas: 1, timeoutMs: 2000 }).set('split', '1'))
-    const waiting = await until(
-      async () =>
-        // Blocked: the last command of an idle connection is a WAIT as well.
-        (await connectionsOf(cluster, cluster.master)).find(
-          ({ name, flags }) => name === 'split' && flags?.includes('b'),
-        ),
-      { timeoutMs: 2000, what: 'the WAIT' },
-    )
-    await cluster.command(cluster.master, 'CLIENT', 'KILL', 'ID', Number(waiting.id))
-    expect(await writing).toMatchObject({ code: 'DURABILITY_NOT_REACHED', reached: undefined, outcome: 'unknown' })
-  })
-})
-
-it("has its own limit and not that of the client's commands", async () => {
-  await using redis = await warmedUp({ commandTimeout: 200 })
-  const durable = redis.durable({ replicas: 2, timeoutMs: 5000 })
-  const writes: Promise<unknown>[] = []
-  await frozen(cluster.replicas, async () => {
-    writes.push(durable.set('patient', '1').catch(codeOf))
-    await sleep(1000)
-  })
-  expect(await writes[0]).toBe('OK')
-})
-
-it('of a client that was closed is refused, and opens nothing', async () => {
-  const redis = await warmedUp()
-  await redis.close()
-  expect(await rejection(redis.durable({ replicas: 1, timeoutMs: 1000 }).set('k', 'v'))).toMatchObject({
-    message: 'Connection is closed.',
-  })
-})
-
-it('its connection is closed together with the client', async () => {
-  const redis = await warmedUp({ connectionName: 'mortal' })
-  const mine = async () => (await connectionsOf(cluster, cluster.master)).filter(({ name }) => name === 'mortal').length
-  expect(await mine()).toBe(2)
-  // A replica that has just loaded a copy follows up to a second later.
-  const last = redis.durable({ replicas: 2, timeoutMs: 2000 }).set('last', '1')
-  await redis.close({ drainMs: 3000 })
-  expect(await last).toBe('OK')
-  await until(async () => (await mine()) === 0 || undefined, { timeoutMs: 2000, what: 'both connections to go' })
-  const other = await warmedUp({ connectionName: 'mortal' })
-  other.disconnect()
-  await until(async () => (await mine()) === 0 || undefined, { timeoutMs: 2000, what: 'both connections to go' })
+it('reports the job of a pop that has timed out, if its connection ends before a replica confirms it', async () => {
+  const worker = await stage.client({ durable: true, commandTimeout: 2000 })
+  const { answer } = await takeUnconfirmed(worker)
+  expect(await answer).toBe('COMMAND_TIMEOUT unknown')
+  const event = next<PopUncertainEvent>(worker, 'pop-uncertain')
+  stage.relay.cut()
+  expect((await event)?.reply).toEqual(['jobs', 'job'])
 })

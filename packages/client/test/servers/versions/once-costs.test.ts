@@ -1,2 +1,2 @@
 // Each server has its own costs, and its own ways to free memory and scripts.
-import '../once/costs.test.js'
+import '../durable/costs.test.js'

@@ -1,2 +1,2 @@
 // Each server has its own conversions and error texts in scripts.
-import '../once/replies.test.js'
+import '../durable/replies.test.js'

@@ -1,2 +1,2 @@
 // Newer servers stop their clock during a batch, and Redis 6.2 lets a script write without replicas.
-import '../once/unobservable.test.js'
+import '../durable/unobservable.test.js'

@@ -1,2 +1,2 @@
 // Servers differ in how they serve and count blocked clients.
-import '../once/waiting-pops.test.js'
+import '../durable/waiting-pops.test.js'

@@ -1,2 +1,2 @@
 // Servers differ in how WATCH, WAIT and the replies of a transaction behave.
-import '../once/lost-connection.test.js'
+import '../durable/lost-connection.test.js'

@@ -3,7 +3,7 @@ import { runInNewContext } from 'node:vm'
 import { requireFromClient } from '../../base/client-library.js'
 import { report } from './violation.js'
 
-// The parts of the client's `once/entry.ts` and `once/backlog.ts` that are watched.
+// The parts of the client's `durable/entry.ts` and `durable/backlog.ts` that are watched.
 type State = 'in-doubt' | 'queued' | 'sent' | 'incomplete' | 'replied' | 'delivered'
 
 interface Sendable {
@@ -32,7 +32,7 @@ const gc: (options: object) => void = runInNewContext('gc')
 /** An ordinary collection spares the objects that the optimizing compiler is looking at in the background. */
 const collectGarbage = (): void => gc({ type: 'major', execution: 'sync', flavor: 'last-resort' })
 
-/** The life cycle that `once/entry.ts` describes. */
+/** The life cycle that `durable/entry.ts` describes. */
 const NEXT: Readonly<Record<State, readonly State[]>> = {
   'in-doubt': ['queued', 'replied'],
   queued: ['sent', 'replied'],
@@ -67,7 +67,7 @@ export class EntryWatch {
         watch.#change(this, next)
       },
     }
-    const { prototype } = (requireFromClient('./once/backlog.js') as { Backlog: { prototype: Backlog } }).Backlog
+    const { prototype } = (requireFromClient('./durable/backlog.js') as { Backlog: { prototype: Backlog } }).Backlog
     const { add } = prototype
     prototype.add = function (entry) {
       watch.#watch(this, entry)

@@ -1,5 +1,5 @@
 import { formatAddress } from '../../../base/address.js'
-import { patternFor } from '../../../once/names.js'
+import { patternFor } from '../../../durable/names.js'
 import { numberIn } from '../../../server/info.js'
 import type { Observation } from '../../cluster/observation.js'
 import { masterNode, possibleMasters } from '../../cluster/standing.js'

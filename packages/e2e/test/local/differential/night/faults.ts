@@ -73,8 +73,8 @@ export const FAULTS: readonly Fault[] = [
     mode: 'durable',
     found: /^ {2}at .*exec.*\n.*\n {2}ioredis +null/im,
     changes: [
-      { file: 'once/sender.js', replace: 'return !session.isWatchedOnServer && ', by: 'return ' },
-      { file: 'once/channel.js', replace: "this.#mayStore(entry) ? 'script' : 'multi'", by: "'multi'" },
+      { file: 'durable/sender.js', replace: 'return !session.isWatchedOnServer && ', by: 'return ' },
+      { file: 'durable/batch-connection.js', replace: "this.#mayStore(entry) ? 'script' : 'multi'", by: "'multi'" },
     ],
   },
   {
@@ -85,7 +85,7 @@ export const FAULTS: readonly Fault[] = [
     found: /^ {2}at .*redis\.call\('time'\).*\n {2}client .*value: '?1.*\n {2}ioredis .*value: '?0/m,
     changes: [
       {
-        file: 'once/batching.js',
+        file: 'durable/batching.js',
         replace: "return name === 'set' &&",
         by: "return name === 'eval' ? 'fast' : name === 'set' &&",
       },
@@ -96,7 +96,7 @@ export const FAULTS: readonly Fault[] = [
     mode: 'faults',
     through: 'cut',
     found: /^ {2}at +reply.* of (consumer|bystander)\d+\..*\n {2}client +(?!.*error)/m,
-    changes: [{ file: 'once/batching.js', replace: "undefined || batching === 'wakes')", by: 'undefined)' }],
+    changes: [{ file: 'durable/batching.js', replace: "undefined || batching === 'wakes')", by: 'undefined)' }],
   },
   {
     name: 'a script counts as executed although the server answered NOSCRIPT',
@@ -105,7 +105,7 @@ export const FAULTS: readonly Fault[] = [
     found: /^ {2}at +reply of scripter\.credit.*\n {2}client .*outcome: 'executed'/m,
     changes: [
       {
-        file: 'once/recorder.js',
+        file: 'durable/recorder.js',
         replace: "wire.request('', 1, (replies) => done(this.#read(parts, replies, link, isText)), asText);",
         by: 'wire.request(marker.trailer(position), 3, ([reply]) => done(this.#read(parts, [reply], link)));',
       },
@@ -165,7 +165,7 @@ export const FAULTS: readonly Fault[] = [
     isSimulated: true,
     // The kept refusal usually makes the client leave the new master too.
     found: /^ {2}(client .*(MASTERDOWN|refusing writes)|at +close events)/m,
-    changes: [{ file: 'once/doubt.js', replace: "kind === 'read' && reply instanceof Error", by: 'false' }],
+    changes: [{ file: 'durable/doubt.js', replace: "kind === 'read' && reply instanceof Error", by: 'false' }],
   },
   {
     name: "a confirmed transaction is judged again by the old master's offset",
@@ -181,7 +181,7 @@ export const FAULTS: readonly Fault[] = [
     mode: 'durable',
     isSimulated: true,
     found: NO_CONNECTION,
-    changes: [{ file: 'once/channel.js', replace: 'if (isDemoted)', by: 'if (false)' }],
+    changes: [{ file: 'durable/batch-connection.js', replace: 'if (isDemoted)', by: 'if (false)' }],
   },
   {
     name: 'a stalled process drops a half-closed connection unread',
@@ -195,6 +195,6 @@ export const FAULTS: readonly Fault[] = [
     name: 'a durable() call has no offset by which to find its write on the next master',
     isSimulated: true,
     found: /^ {2}at .*durable\(.*\n {2}client .*rejected/m,
-    changes: [{ file: 'durable/write-offset.js', replace: 'slot.reply = reply', by: 'slot.reply = undefined' }],
+    changes: [{ file: 'durable/method/write-offset.js', replace: 'slot.reply = reply', by: 'slot.reply = undefined' }],
   },
 ]

@@ -143,19 +143,19 @@ export const PLANNED_DEFECTS: readonly PlannedDefect[] = [
   {
     name: 'an exactly-once client ignores its marker and resends',
     found: /was executed 2 times/,
-    changes: [{ file: 'once/doubt.js', replace: 'const isExecuted = ', by: 'const isExecuted = false && ' }],
+    changes: [{ file: 'durable/doubt.js', replace: 'const isExecuted = ', by: 'const isExecuted = false && ' }],
     plan: LOST_REPLIES,
   },
   {
     name: 'an exactly-once client never finds its marker',
     found: /^uncertain: /,
-    changes: [{ file: 'once/marker.js', replace: 'progressOf)(score, 0)', by: 'progressOf)(null, 0)' }],
+    changes: [{ file: 'durable/marker.js', replace: 'progressOf)(score, 0)', by: 'progressOf)(null, 0)' }],
     plan: LOST_REPLIES,
   },
   {
     name: 'a durable client skips WAIT',
     found: /^durable write lost: /,
-    changes: [{ file: 'once/rounds.js', replace: 'if (!parts.durable)', by: 'if (true)' }],
+    changes: [{ file: 'durable/rounds.js', replace: 'if (!parts.durable)', by: 'if (true)' }],
     plan: { ...DURABLE, ...UNREPLICATED },
   },
 ]

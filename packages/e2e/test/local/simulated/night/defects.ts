@@ -33,8 +33,12 @@ export const SIMULATED_DEFECTS: readonly SimulatedDefect[] = [
     flags: ['--default-options', '--durable', 'true'],
     found: /durable write lost: eval/,
     changes: [
-      { file: 'once/sender.js', replace: 'mayHideRefusal(command) {', by: 'mayHideRefusal(command) { return false;' },
-      { file: 'once/sender.js', replace: 'isReadOnly = prefersReadOnly ||', by: 'isReadOnly =' },
+      {
+        file: 'durable/sender.js',
+        replace: 'mayHideRefusal(command) {',
+        by: 'mayHideRefusal(command) { return false;',
+      },
+      { file: 'durable/sender.js', replace: 'isReadOnly = prefersReadOnly ||', by: 'isReadOnly =' },
     ],
   },
   {
@@ -64,7 +68,11 @@ export const SIMULATED_DEFECTS: readonly SimulatedDefect[] = [
     flags: ['--durable', 'true'],
     found: /replaced master: \S+ answered read/,
     changes: [
-      { file: 'once/read-check.js', replace: 'this.#clearedUntil = parts.durable', by: 'this.#clearedUntil = false' },
+      {
+        file: 'durable/read-check.js',
+        replace: 'this.#clearedUntil = parts.durable',
+        by: 'this.#clearedUntil = false',
+      },
     ],
   },
   {
@@ -72,6 +80,8 @@ export const SIMULATED_DEFECTS: readonly SimulatedDefect[] = [
     class: 'single',
     flags: ['--durable', 'true'],
     found: /took job \d+, which was neither delivered nor reported/,
-    changes: [{ file: 'once/exactly-once.js', replace: 'this.#parts.redis.answer(command, command.taken);', by: ';' }],
+    changes: [
+      { file: 'durable/exactly-once.js', replace: 'this.#parts.redis.answer(command, command.taken);', by: ';' },
+    ],
   },
 ]

@@ -6,19 +6,19 @@ export const DEFECTS: ReadonlyArray<Pick<Defect, 'name' | 'changes'> & { readonl
   {
     name: 'a command whose bytes have fewer words than its call joins a batch',
     breaks: ['bytes parse'],
-    changes: [{ file: 'once/recorder.js', replace: ' || !encodesItsCall(entry)', by: '' }],
+    changes: [{ file: 'durable/recorder.js', replace: ' || !encodesItsCall(entry)', by: '' }],
   },
   {
     name: 'a plan counts one command too few',
     breaks: ['own result', 'true outcome', 'executed once'],
-    changes: [{ file: 'once/plan.js', replace: 'calls.length},', by: 'Math.min(calls.length, 2)},' }],
+    changes: [{ file: 'durable/plan.js', replace: 'calls.length},', by: 'Math.min(calls.length, 2)},' }],
   },
   {
     name: 'the channel goes on after QUIT',
     breaks: ['nothing follows QUIT'],
     changes: [
       {
-        file: 'once/channel.js',
+        file: 'durable/batch-connection.js',
         replace: "deleteMarker();\n                this.#phase = 'ending'",
         by: 'deleteMarker()',
       },
@@ -29,7 +29,7 @@ export const DEFECTS: ReadonlyArray<Pick<Defect, 'name' | 'changes'> & { readonl
     breaks: ['one result'],
     changes: [
       {
-        file: 'once/channel.js',
+        file: 'durable/batch-connection.js',
         replace: 'redis.conclude((0, errors_js_3.replyGone)(command.name))',
         by: 'redis.queues.inFlight.shift()',
       },
@@ -40,7 +40,7 @@ export const DEFECTS: ReadonlyArray<Pick<Defect, 'name' | 'changes'> & { readonl
     breaks: ['one result'],
     changes: [
       {
-        file: 'once/channel.js',
+        file: 'durable/batch-connection.js',
         replace: 'withoutMarkers(command, reply) : reply)',
         by: 'withoutMarkers(command, reply) : reply), command.resolve(reply)',
       },
@@ -51,7 +51,7 @@ export const DEFECTS: ReadonlyArray<Pick<Defect, 'name' | 'changes'> & { readonl
     breaks: ['own result'],
     changes: [
       {
-        file: 'once/sender.js',
+        file: 'durable/sender.js',
         replace: 'outcome.results[index], ticket',
         by: 'outcome.results[count - 1 - index], ticket',
       },
@@ -61,35 +61,45 @@ export const DEFECTS: ReadonlyArray<Pick<Defect, 'name' | 'changes'> & { readonl
     name: 'the last write that the marker shows is sent again',
     breaks: ['executed once'],
     changes: [
-      { file: 'once/doubt.js', replace: 'progress.done >= doubt.position', by: 'progress.done > doubt.position' },
+      { file: 'durable/doubt.js', replace: 'progress.done >= doubt.position', by: 'progress.done > doubt.position' },
     ],
   },
   {
     name: 'a read that has overtaken a failed batch is delivered',
     breaks: ['executed in order'],
-    changes: [{ file: 'once/sender.js', replace: "if (backlog.epoch === epoch || entry.kind === 'message')", by: '' }],
+    changes: [
+      { file: 'durable/sender.js', replace: "if (backlog.epoch === epoch || entry.kind === 'message')", by: '' },
+    ],
   },
   {
     name: 'a write that was rejected as not executed is still sent',
     breaks: ['true outcome'],
-    changes: [{ file: 'once/channel.js', replace: "if (!command.isSettled || kind === 'read'", by: 'if (true' }],
+    changes: [
+      { file: 'durable/batch-connection.js', replace: "if (!command.isSettled || kind === 'read'", by: 'if (true' },
+    ],
   },
   {
     name: 'a write that a transaction may have overtaken counts as executed',
     breaks: ['true outcome'],
-    changes: [{ file: 'once/exactly-once.js', replace: '(!hasReply && index < lastMulti)', by: 'false' }],
+    changes: [{ file: 'durable/exactly-once.js', replace: '(!hasReply && index < lastMulti)', by: 'false' }],
   },
   {
     name: 'a reply does not wait for the replica',
     breaks: ['durable result'],
-    changes: [{ file: 'once/channel.js', replace: 'isLate ? 0 : rounds.released', by: 'isLate ? 0 : rounds.issued' }],
+    changes: [
+      {
+        file: 'durable/batch-connection.js',
+        replace: 'isLate ? 0 : rounds.released',
+        by: 'isLate ? 0 : rounds.issued',
+      },
+    ],
   },
   {
     name: 'a rewind sends a command again that has its result',
     breaks: ['life cycle'],
     changes: [
       {
-        file: 'once/backlog.js',
+        file: 'durable/backlog.js',
         replace: 'if (entry.hasReply)\n                continue;\n            entry.requeue()',
         by: "entry.state = 'queued'",
       },
@@ -100,7 +110,7 @@ export const DEFECTS: ReadonlyArray<Pick<Defect, 'name' | 'changes'> & { readonl
     breaks: ['delivered entries are freed'],
     changes: [
       {
-        file: 'once/stall.js',
+        file: 'durable/stall.js',
         replace: 'this.#epoch = backlog.epoch',
         by: 'this.#epoch = Object.assign(backlog, { stalled: backlog.first }).epoch',
       },
@@ -111,7 +121,7 @@ export const DEFECTS: ReadonlyArray<Pick<Defect, 'name' | 'changes'> & { readonl
     breaks: ['delivered entries are freed'],
     changes: [
       {
-        file: 'once/hazards.js',
+        file: 'durable/hazards.js',
         replace: 'this.#exposed.splice(0, unanswered < 0 ? this.#exposed.length : unanswered)',
         by: 'this.#exposed.slice(0, unanswered)',
       },
