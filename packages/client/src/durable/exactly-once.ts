@@ -259,7 +259,8 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
       this.#noteTaken(entry, isEnding)
       if (connection && history) command.waited = { history, ms: connection.waitedMs(entry, clock.now()) }
       const isRewound = !isRestUnexecuted && connection?.isRewound(entry) === true
-      const isSent = isRewound || (route !== undefined && (hasReply || !isRestUnexecuted))
+      const isAnswered = hasReply || entry.served !== undefined
+      const isSent = isRewound || (route !== undefined && (isAnswered || !isRestUnexecuted))
       if (isSent) sent.push(entry)
       if (isSent && (route === 'unmarked' || (connection?.lacksMarker && earlier === undefined))) {
         states.set(command, this.#lostUnmarked(entry))

@@ -48,7 +48,9 @@ export class ReadCheck {
     if (since <= this.#clearedUntil || !showsMastersData(entry)) return true
     const { watch, permissions } = this.#parts.connector
     watch.renewContact()
-    const isInDoubt = watch.mayHaveFailedOver(Math.max(since, watch.switchedAt)) && watch.replication.hasSuccessor
+    // A process that has stalled hears from the sentinels, and of their candidate, before it knows their new master.
+    const mayBeReplaced = watch.isFenced || watch.mayHaveFailedOver(Math.max(since, watch.switchedAt))
+    const isInDoubt = mayBeReplaced && watch.replication.hasSuccessor
     // The write lease is off for a user without INFO too.
     this.#isWanted = isInDoubt && permissions.allows('info')
     if (!this.#isWanted) this.#clear(since)

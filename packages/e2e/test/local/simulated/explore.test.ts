@@ -21,6 +21,7 @@ describe('explore --simulate', { timeout: 900_000 }, () => {
     '--seeds 14-26 --default-options --hooks',
     '--seeds 27-39 --durable true',
     '--seeds 40-52 --durable true --hooks',
+    '--seeds 53-65 --durable preferred',
   ])('passes %s', async (args) => {
     expect(await explore('--simulate', ...args.split(' '))).toContain('13 of 13 schedules passed')
   })
@@ -39,6 +40,8 @@ describe('explore --simulate', { timeout: 900_000 }, () => {
     ['a load balancer leads to a sentinel that has already been heard', '104000176 --durable true'],
     ['a worker disconnects as its job arrives', '104000084 --durable true'],
     ['a process disconnects while its read of a replaced master is held', '3088 --durable true'],
+    ['a worker disconnects while a pause holds its job in the holding list', '1081002612 --durable true --hooks'],
+    ['a process reads after it has stalled through a failover', '1081000856 --durable true --hooks'],
   ])('passes when %s', async ([, args]) => {
     expect(await explore('--simulate', '--seeds', ...args.split(' '))).toContain('1 of 1 schedules passed')
   })
