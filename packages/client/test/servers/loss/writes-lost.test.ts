@@ -98,7 +98,12 @@ it('the bounds of a partition contain the count that is read back', async () => 
   await using cluster = await startLocal({ downAfterMs: 1500, network: 'proxied' })
   const place = await cluster.place('A')
   const { REDIS_SENTINEL_SERVICE_HOST: host = '', REDIS_SENTINEL_SERVICE_PORT: port } = place.env
-  const options = { sentinels: [{ host, port: Number(port) }], name: cluster.masterName, failover: { journal: true } }
+  const options = {
+    sentinels: [{ host, port: Number(port) }],
+    name: cluster.masterName,
+    durable: false,
+    failover: { journal: true },
+  }
   await using redis = place.run(() => open(options, clientHere().Redis))
   const writer = place.run(() => write(redis))
   await writer.more(50)

@@ -16,7 +16,7 @@ beforeAll(async () => {
   project = await createProject()
   cluster = await startLocal({ replicas: 1, sentinels: 1 })
   single = await startLocal({ replicas: 0, sentinels: 1 })
-  OPTIONS = JSON.stringify(optionsFor(cluster))
+  OPTIONS = JSON.stringify(optionsFor(cluster, { durable: undefined }))
 })
 
 afterAll(async () => {
@@ -175,7 +175,7 @@ it('a sentinel URL, or a duplicate that adds or removes sentinels, decides the c
 
 it('a duplicate gets the defaults and the leniency of a new client', async () => {
   const code = `
-    const redis = new (require('ioredis-5'))({ ...options, db: 1, lazyConnect: true })
+    const redis = new (require('ioredis-5'))({ ...options, durable: false, db: 1, lazyConnect: true })
     const duplicate = redis.duplicate({ db: NaN, protocol: undefined, resend: undefined, sentinelPass: 'x' })
     const { db, protocol, resend } = duplicate.options
     duplicate.ping().then(() => duplicate.quit()).then(() => console.log(JSON.stringify({ db, protocol, resend })))`
@@ -186,8 +186,17 @@ describe('a write whose reply is lost', () => {
   const cut = async (env: Record<string, string> = {}) =>
     resultOf(await project.run(['cut.cjs'], { NODE_OPTIONS: REQUIRE, OPTIONS, ...env }))
 
-  it('is sent again by default, as in ioredis', async () => {
-    expect(await cut()).toEqual({ outcome: 2, count: 2, resend: 'all' })
+  it('runs once by default', async () => {
+    expect(await cut()).toEqual({ outcome: 1, count: 1 })
+  })
+
+  it('is sent again with SWITCHMASTER_DURABLE=false, as in ioredis', async () => {
+    expect(await cut({ SWITCHMASTER_DURABLE: 'false' })).toEqual({
+      outcome: 2,
+      count: 2,
+      durable: false,
+      resend: 'all',
+    })
   })
 
   it('runs once with SWITCHMASTER_RESEND=once', async () => {

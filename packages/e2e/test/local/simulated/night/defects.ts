@@ -21,7 +21,14 @@ export const SIMULATED_DEFECTS: readonly SimulatedDefect[] = [
     changes: [{ file: 'replication/replica-counter.js', replace: '!watch.mayHaveFailedOver(countedAt)', by: 'true' }],
   },
   {
-    name: "a default client's script hides a refused write",
+    name: 'the default goes on without a replica, and does not say so',
+    class: 'isolated',
+    flags: ['--durable', 'preferred'],
+    found: /durable write lost/,
+    changes: [{ file: 'durable/rounds.js', replace: 'this.#parts.protection.setWaiver(reason);', by: ';' }],
+  },
+  {
+    name: 'a script of a client without a marker hides a refused write',
     class: 'single',
     flags: ['--default-options'],
     found: /lost but not reported: eval/,

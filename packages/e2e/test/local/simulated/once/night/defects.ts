@@ -30,7 +30,7 @@ export const DEFECTS: ReadonlyArray<Pick<Defect, 'name' | 'changes'> & { readonl
     changes: [
       {
         file: 'durable/batch-connection.js',
-        replace: 'redis.conclude((0, errors_js_3.replyGone)(command.name))',
+        replace: 'redis.conclude((0, errors_js_2.replyGone)(command.name))',
         by: 'redis.queues.inFlight.shift()',
       },
     ],
