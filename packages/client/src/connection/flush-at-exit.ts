@@ -3,8 +3,11 @@ type Flush = () => Iterable<number>
 
 const flushes = new Set<Flush>()
 
+let isExiting = false
+
 /** All connections take each step together, so that the exit takes no longer with many of them. */
 const flushAll = (): void => {
+  isExiting = true
   const pending = [...flushes].map((flush) => Iterator.from(flush()))
   for (let ms = 1; ms > 0;) {
     ms = pending.reduce((longest, steps) => Math.max(longest, steps.next().value ?? 0), 0)
@@ -24,4 +27,9 @@ export const flushAtExit = (flush: Flush): (() => void) => {
     flushes.delete(flush)
     if (flushes.size === 0) process.off('exit', flushAll)
   }
+}
+
+/** A command from a later listener for `exit` gets no further tick, so its caller has to send it. */
+export const flushIfExiting = (): void => {
+  if (isExiting) flushAll()
 }

@@ -2,7 +2,7 @@ import type { Socket } from 'node:net'
 import { idleMs, nextTick, setImmediate, systemClock } from '../base/clock.js'
 import { reading } from '../base/reading.js'
 import type { Data } from '../ioredis/stage.js'
-import { flushAtExit } from './flush-at-exit.js'
+import { flushAtExit, flushIfExiting } from './flush-at-exit.js'
 import { ReplyDeadline } from './reply-deadline.js'
 
 /**
@@ -240,6 +240,7 @@ export class JoinedWrites implements Readings {
     }
     if (this.#outbox.size + data.length > PORTION) this.#flush()
     this.#outbox.add(data)
+    flushIfExiting()
     if (this.#outbox.size >= PORTION || this.#outbox.writes >= mostJoined(this.#expected)) this.#flush()
     if (this.#outbox.size + this.#inSocket() < this.#highWaterMark) return true
     this.#owesDrain = true

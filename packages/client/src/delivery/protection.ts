@@ -52,17 +52,13 @@ export class ProtectionState {
   current: Protection
   readonly #parts: ProtectionParts
   #waiver: WaiverReason | undefined
+  #hasEnded = false
   /** The reason and the remedy, while writes go without the marker. */
   #markerRefusal: string | undefined
 
   constructor(parts: ProtectionParts) {
     this.#parts = parts
     this.current = this.#protection
-  }
-
-  /** Whether a write that is acknowledged now is on a replica. */
-  get isReplicated(): boolean {
-    return this.#parts.waits && this.#waiver === undefined
   }
 
   get hasMarker(): boolean {
@@ -81,28 +77,40 @@ export class ProtectionState {
     this.#report(explanation)
   }
 
-  /** A client that has ended protects nothing, and must not keep an alert firing. */
+  /** A client that has ended must not keep an alert firing. Its last level stays, because its last callers have yet to read it. */
   ended(): void {
+    const { current: previous } = this
+    const message = 'a client with reduced protection has ended'
+    if (previous.reason && !this.#hasEnded)
+      changed.publish({ masterName: this.#parts.masterName, level: 'durable', reason: null, previous, message })
+    this.#hasEnded = true
+  }
+
+  /** A client that is connected again after its end starts afresh. */
+  connected(): void {
+    if (!this.#hasEnded) return
+    this.#hasEnded = false
     this.#waiver = this.#markerRefusal = undefined
-    if (this.current.reason) changed.publish(this.#change('a client with reduced protection has ended'))
+    this.current = this.#protection
   }
 
   get #protection(): Protection {
-    const { isReplicated } = this
+    const isReplicated = this.#parts.waits && this.#waiver === undefined
     if (this.hasMarker) return { level: isReplicated ? 'durable' : 'once', reason: this.#waiver ?? null }
     return { level: isReplicated ? 'replicated' : 'none', reason: this.#waiver ?? 'marker-refused' }
-  }
-
-  #change(message: string): ProtectionChangedEvent {
-    const previous = this.current
-    this.current = Object.freeze(this.#protection)
-    return { masterName: this.#parts.masterName, ...this.current, previous, message }
   }
 
   #report(reduction: string | undefined): void {
     const { masterName, emit } = this.#parts
     const remaining = this.#waiver ? WAIVERS[this.#waiver] : this.#markerRefusal
-    const event = this.#change(reduction ?? remaining ?? 'writes are durable again')
+    const { current: previous } = this
+    this.current = this.#protection
+    const event = {
+      masterName,
+      ...this.current,
+      previous,
+      message: reduction ?? remaining ?? 'writes are durable again',
+    }
     if (reduction) warnOnce('SWITCHMASTER_PROTECTION_REDUCED', `${masterName}: ${reduction}.`, masterName + reduction)
     changed.publish(event)
     // A listener must not run in the middle of a delivery, but does run before the callers of the writes.

@@ -17,7 +17,7 @@ import { membershipOf, transactionOf } from '../session/transactions.js'
 import type { MarkerProgress, Placement } from '../writes/marker-evidence.js'
 import { Backlog } from './backlog.js'
 import { gather } from './batching.js'
-import { Closing, outlastWaits, sendableAtExit } from './closing.js'
+import { Closing } from './closing.js'
 import { notAcknowledging, notReached } from './durability-error.js'
 import { isUnblocked } from './end-wait.js'
 import { type Entry, GONE, isExec, isWrite, REJECTED, takenBy } from './entry.js'
@@ -54,6 +54,8 @@ const abandonedFrom = (first: Entry): Entry[] => {
   return isExec(command) && command.isSettled && state !== 'in-doubt' && !transactionOf(command)?.watch ? members : []
 }
 
+const continuesTransaction = (entry: Entry | undefined): boolean => entry?.kind === 'member' && !isMulti(entry)
+
 /** Such a read takes so long that the round trip hardly matters for which it holds up a write. */
 const isLarge = ({ restriction, call }: Entry): boolean =>
   restriction === 'no-script' || (specOf(call).listsKeys && mayReturnMuch(call))
@@ -81,6 +83,7 @@ export class BatchConnection {
   /** The direct commands that were sent last. Nothing else is sent until they have their replies. */
   #direct: { readonly commands: readonly Sendable[]; isRunning: boolean } | undefined
   #stall: Stall | undefined
+  #hasSentRest = false
   /** The sequence number of the last RANDOMKEY, which may have to draw again before the writes behind it. */
   #lastDraw = 0
 
@@ -172,16 +175,31 @@ export class BatchConnection {
     this.wire.flush()
   }
 
-  /** The process is exiting, so what was issued leaves now. It yields the times for which the process has to stay. */
-  *exit(): Generator<number> {
+  /** The socket is about to be destroyed, so what was issued leaves now, whatever it waits for. No reply will be read. */
+  sendRest(): void {
     const { wire, backlog, recorder } = this.#parts
     if (!this.#mayUseSocket) return
-    this.#finish()
-    this.#dispatch()
-    for (const entry of sendableAtExit(backlog.cursor)) if (!this.#isGivenUp(entry)) recorder.addUnscripted(entry)
-    if (this.#isFree) this.#sender.chain.deleteMarker()
+    if (!this.#hasSentRest) {
+      this.#finish()
+      // The server has to get the commands of this transaction that were answered here.
+      if (continuesTransaction(backlog.cursor)) this.#dispatch()
+      if (continuesTransaction(backlog.cursor)) return
+    }
+    for (let entry = backlog.cursor; entry && entry.state !== 'in-doubt'; entry = backlog.cursor) {
+      backlog.cursor = entry.next
+      if (!entry.isWaiting || this.#isGivenUp(entry)) continue
+      entry.markSent('unmarked')
+      recorder.addUnscripted(entry)
+    }
+    if (this.#isFree && !this.#hasSentRest) this.#sender.chain.deleteMarker()
+    this.#hasSentRest = true
     wire.flush()
-    yield* outlastWaits(this.#parts)
+  }
+
+  /** The process is exiting. This yields the times for which it has to stay. */
+  *exit(): Generator<number> {
+    this.sendRest()
+    yield* this.closing.outlastWaits()
   }
 
   /** Sends what was issued, and calls `endSocket` when that is through. */
@@ -285,7 +303,7 @@ export class BatchConnection {
   }
 
   #checkWaiver(): void {
-    if (this.#waiver && this.#isFree && !this.#parts.obstacles.isFailingOver) this.#waiver.maintain(this.closing.since)
+    if (this.#waiver && this.#isFree && !this.#parts.obstacles.isFailingOver) this.#waiver.maintain(this.closing)
   }
 
   #awaitProgress(): void {
@@ -343,6 +361,7 @@ export class BatchConnection {
     const { unbatched } = entry.route ? entry : (entry.earlier ?? entry)
     if (entry.route !== 'unmarked') command.position = entry.position
     command.offset = ticket > 0 && ticket <= rounds.confirmed ? rounds.confirmedOffset : undefined
+    command.isConfirmed = ticket > 0 && ticket <= rounds.confirmed && entry.route !== 'unmarked'
     if (unbatched) command.markedBefore = unbatched.markedBefore
     reportUnclaimed(this.#parts, entry)
     this.backlog.remove(entry)

@@ -127,10 +127,10 @@ export class Chain {
 
   /** The connection must be free. */
   deleteMarker(): void {
-    const { marker, wire } = this.#parts
+    const { marker, wire, session } = this.#parts
     if (marker.isContested || !marker.isInUse) return
     this.break()
-    const commands = marker.deletion()
+    const commands = marker.deletion(session.database.expected)
     wire.request(commands.join(''), commands.length)
   }
 

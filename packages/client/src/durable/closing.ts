@@ -1,9 +1,8 @@
 import type { Socket } from 'node:net'
 import { endWait, unblocking } from './end-wait.js'
-import { type Entry, isWrite } from './entry.js'
+import { isWrite } from './entry.js'
 import type { ConnectionParts } from './parts.js'
 import type { Sender } from './sender.js'
-import { isMulti } from './transactions.js'
 import { CLOSING_MS } from './waiver.js'
 
 /** A server that takes longer to end a connection was busy. */
@@ -15,25 +14,6 @@ const TIMEOUT_SLACK_MS = 2
 /** An empty line is an event for the server, and needs no permission. */
 const WAKE_UP = '\r\n'
 
-/** The unsent entries up to the first that may have run. There are none if their transaction has been answered in part. */
-export function* sendableAtExit(cursor: Entry | undefined): Generator<Entry> {
-  if (cursor?.kind === 'member' && !isMulti(cursor)) return
-  for (let entry = cursor; entry && entry.state !== 'in-doubt'; entry = entry.next) if (entry.isWaiting) yield entry
-}
-
-/**
- * Redis discards the commands behind a WAIT that is still running when their connection ends. Each step yields the time after
- * which a WAIT has timed out, and then wakes the server, which notices that only at an event.
- */
-export function* outlastWaits({ backlog, rounds, wire }: ConnectionParts): Generator<number> {
-  const hasWrites = [...backlog].some((entry) => isWrite(entry) && !entry.hasReply)
-  for (const ms of hasWrites ? rounds.blockingMs : []) {
-    yield ms + TIMEOUT_SLACK_MS
-    wire.add(WAKE_UP)
-    wire.flush()
-  }
-}
-
 /** Puts off the end of the socket after `disconnect()`, until the writes before it have their results or cannot get them here. */
 export class Closing {
   /** When the application called `quit()` or `disconnect()`. */
@@ -41,6 +21,8 @@ export class Closing {
   readonly #parts: ConnectionParts
   readonly #sender: Sender
   #endSocket: (() => void) | undefined
+  #drainingSince = Number.POSITIVE_INFINITY
+  #hasOutlasted = false
   #endedAt = Number.NEGATIVE_INFINITY
 
   constructor(parts: ConnectionParts, sender: Sender) {
@@ -50,6 +32,12 @@ export class Closing {
 
   get isDraining(): boolean {
     return this.#endSocket !== undefined
+  }
+
+  /** Whether half of the time has passed after which the socket is destroyed. */
+  get isOutOfTime(): boolean {
+    const { clock, redis } = this.#parts
+    return this.isDraining && clock.now() - this.#drainingSince >= Number(redis.options.disconnectTimeout) / 2
   }
 
   /** Whether there is nothing more to wait for. */
@@ -73,7 +61,23 @@ export class Closing {
   /** `quit()` has no `endSocket`, because the server ends the connection. */
   begin(endSocket?: () => void): void {
     this.since ??= this.#parts.clock.now()
+    if (endSocket && !this.#endSocket) this.#drainingSince = this.#parts.clock.now()
     this.#endSocket ??= endSocket
+  }
+
+  /**
+   * Redis discards the commands behind a WAIT that is still running when their connection ends. Each step yields the time after
+   * which a WAIT has timed out, and then wakes the server, which notices that only at an event.
+   */
+  *outlastWaits(): Generator<number> {
+    const { backlog, rounds, wire } = this.#parts
+    if (this.#hasOutlasted || ![...backlog].some((entry) => isWrite(entry) && !entry.hasReply)) return
+    this.#hasOutlasted = true
+    for (const ms of rounds.blockingMs) {
+      yield ms + TIMEOUT_SLACK_MS
+      wire.add(WAKE_UP)
+      wire.flush()
+    }
   }
 
   /** Ends the socket, and before that the wait of a pop. */

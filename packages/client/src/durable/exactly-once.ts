@@ -5,7 +5,7 @@ import { blocks, latestEntryIds, limitWait } from '../commands/blocking.js'
 import { type CommandTable, changesData } from '../commands/command-table.js'
 import { isIdempotent } from '../commands/idempotent.js'
 import { specOf } from '../commands/spec.js'
-import { flushAtExit } from '../connection/flush-at-exit.js'
+import { flushAtExit, flushIfExiting } from '../connection/flush-at-exit.js'
 import type { Delivery } from '../delivery/delivery.js'
 import { saidOf } from '../delivery/fate.js'
 import { isDisposable, mayHaveRun } from '../delivery/history.js'
@@ -159,6 +159,7 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
     if (command.waited && command.waited.history === connection.server?.history)
       entry.waitedBeforeMs = command.waited.ms
     connection.backlog.add(entry)
+    flushIfExiting()
   }
 
   receive(reply: unknown): boolean {
@@ -181,6 +182,7 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
     if (redis.options.monitor) return
     const { durable } = options
     const socket = redis.socket as Socket
+    this.protection.connected()
     this.#marker.user = (Array.isArray(redis.auth) && redis.auth[0]) || 'default'
     // A provider names the user only now. After that, the chain decides when the key can follow a change.
     if (this.#marker.key === '') this.#marker.rename()
@@ -213,7 +215,11 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
       onReset: (error) => this.#reset(error),
     })
     if (!connection.isChecking) this.#firstReset.resolve()
-    const { end } = socket
+    const { end, destroy } = socket
+    socket.destroy = (error) => {
+      if (!error && connection.closing.isDraining) connection.sendRest()
+      return destroy.call(socket, error)
+    }
     socket.end = (...args: unknown[]) => {
       const endSocket = (): void => void Reflect.apply(end, socket, args)
       if (connector.isDisconnecting) {

@@ -226,10 +226,11 @@ export class Marker {
     return encode('zrem', this.key, LINK, DONE)
   }
 
-  /** The commands that delete the key everywhere. They can leave the connection in another database. */
-  deletion(): readonly string[] {
+  /** The commands that delete the key everywhere, and leave the connection in this database. */
+  deletion(database: number): readonly string[] {
     const del = encode('del', this.key)
-    return this.databases.size > 1 ? [...this.databases].flatMap((index) => [encode('select', index), del]) : [del]
+    if (this.databases.size <= 1) return [del]
+    return [...[...this.databases].flatMap((index) => [encode('select', index), del]), encode('select', database)]
   }
 }
 

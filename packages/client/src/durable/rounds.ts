@@ -196,7 +196,13 @@ export class Rounds extends WaitLoop {
     this.#parts.protection.setWaiver(reason)
   }
 
+  /** Whether a replica has confirmed recent writes during a waiver. */
+  get isCaughtUp(): boolean {
+    return this.waiver !== undefined && this.confirmed >= this.#recent
+  }
+
   endWaiver(): void {
+    if (this.isCaughtUp) this.#parts.protection.setWaiver(undefined)
     this.waiver = undefined
     this.#latency = new Latency()
   }
@@ -254,7 +260,9 @@ export class Rounds extends WaitLoop {
     const durable = this.#parts.durable as Durability
     const [latency, isPolling, ticket] = [this.#latency, this.#isPolling, this.issued]
     // Without an offset, each brief WAIT would be for newer writes than the last, and never catch a distant replica.
-    const ms = Math.min(durable.readsOffsets() ? latency.waitMs(now) : WAIT_SLICE_MS, durable.timeoutMs)
+    // The same holds for a round that is the only one for seconds, so that one outlasts the usual round trip.
+    const sliceMs = this.waiver ? Math.max(WAIT_SLICE_MS, Math.ceil(latency.lateMs)) : WAIT_SLICE_MS
+    const ms = Math.min(durable.readsOffsets() ? latency.waitMs(now) : sliceMs, durable.timeoutMs)
     const isOverdue = (): boolean => {
       latency.confirmed(this.confirmed, clock.now())
       return latency.isOverdue(clock.now())
@@ -281,10 +289,7 @@ export class Rounds extends WaitLoop {
         const { error, isPremature } = read(replies)
         this.owed -= commands.length
         this.#outstanding.shift()
-        if (this.waiver) {
-          this.shortage = undefined
-          if (this.confirmed >= this.#recent) this.endWaiver()
-        }
+        if (this.waiver) this.shortage = undefined
         if (this.confirmed > confirmed) this.#hasRenewed = false
         if (this.confirmed > confirmed && !this.waiver) this.#parts.protection.setWaiver(undefined)
         this.#needsMore = this.confirmed < ticket && !isPremature

@@ -195,12 +195,12 @@ export class Sender {
 
   /**
    * Whether a write or a message goes without the marker. Nothing is retried after a connection has been ended, so that one
-   * does not wait for a reset.
+   * only waits for its last batches, which may have to be repeated before the later writes.
    */
   goesUnmarked(writes: boolean): boolean {
     const { chain } = this
     if (chain.refusal) return chain.isGivenUp || !writes
-    return this.#isFinishing && chain.link === undefined && this.#batches.length === 0
+    return this.#isFinishing && this.#batches.length === 0
   }
 
   /** Whether such a command may be sent now. */
@@ -212,13 +212,13 @@ export class Sender {
   /** Whether a batch may be sent. One that `writes` also waits until the replicas have the earlier ones. */
   isOpen(writes: boolean): boolean {
     const { obstacles, rounds } = this.#parts
+    if (this.#isFinishing) return false
     return obstacles.mayWrite && this.chain.ensureLinked() && (!writes || rounds.allowsWrites)
   }
 
-  /** The connection is about to end, so there will be no time for a small window to grow, or to wait for a flush. */
+  /** The connection is about to end, so it gets no further batch, and does not wait for a flush. */
   finish(): void {
     this.#isFinishing = true
-    this.#window = MAX_BATCHES
   }
 
   // Sending
@@ -263,7 +263,7 @@ export class Sender {
     const last = entries.at(-1) as Entry
     this.begin(entries, route)
     const ticket = entries.some(({ kind }) => kind === 'write') ? rounds.issue() : 0
-    const awaitsFreeing = route === 'script' && !this.#isFinishing && flushesLazily(first, recorder.abilities)
+    const awaitsFreeing = route === 'script' && flushesLazily(first, recorder.abilities)
     const isAtRisk = (): boolean => entries.some((entry) => hazards.of(entry) === 'overwritten')
     this.sendMarked(
       entries,

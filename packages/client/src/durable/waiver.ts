@@ -33,6 +33,8 @@ export interface WaiverFacts {
   readonly isCatchingUp: boolean
   /** For how long the application has been closing the client. */
   readonly closingMs: number | undefined
+  /** Whether the connection is about to be destroyed, so that waiting for each write would leave the later ones unanswered. */
+  readonly isOutOfTime: boolean
   readonly mayWait: boolean
   /** Whether the sentinels know a replica that they could promote. */
   readonly hasSuccessor: boolean
@@ -51,7 +53,7 @@ export const reasonToGoOn = (facts: WaiverFacts): WaiverReason | undefined => {
     const isSilent = shortageMs >= SILENT_MS && !(facts.isCatchingUp && master.isFollowed)
     if (isSilent && facts.isMasterKept) return 'replicas-silent'
   }
-  return Math.min(shortageMs, closingMs) >= CLOSING_MS ? 'closing' : undefined
+  return facts.isOutOfTime || Math.min(shortageMs, closingMs) >= CLOSING_MS ? 'closing' : undefined
 }
 
 interface WaiverParts {
@@ -76,16 +78,24 @@ export class WaiverCheck {
     return this.#isAsking && !this.#parts.connector.watch.replication.hasSuccessor
   }
 
-  /** The connection must be free. `closingSince` is when the application began to close the client. */
-  maintain(closingSince: number | undefined): void {
+  /** The connection must be free. `since` is when the application began to close the client. */
+  maintain({
+    since: closingSince,
+    isOutOfTime,
+  }: {
+    readonly since: number | undefined
+    readonly isOutOfTime: boolean
+  }): void {
     const { connector, clock, rounds } = this.#parts
     const { watch, permissions } = connector
     const mayWait = permissions.allows('wait')
-    if (rounds.waiver === 'wait-refused' && mayWait) rounds.endWaiver()
+    const { hasSuccessor } = watch.replication
+    // A replica that cannot be promoted confirms writes too, but protects none.
+    const isOver = rounds.waiver === 'wait-refused' ? mayWait : rounds.isCaughtUp && hasSuccessor
+    if (isOver && rounds.waiver !== 'closing') rounds.endWaiver()
     if (rounds.released >= rounds.issued) return
     const { shortage } = rounds
-    const { hasSuccessor } = watch.replication
-    if (!shortage && hasSuccessor && mayWait) return
+    if (!shortage && hasSuccessor && mayWait && !isOutOfTime) return
     const now = clock.now()
     const shortageMs = shortage && now - shortage.since
     const master =
@@ -96,6 +106,7 @@ export class WaiverCheck {
       shortageMs,
       isCatchingUp: shortage?.isCatchingUp === true,
       closingMs: closingSince === undefined ? undefined : now - closingSince,
+      isOutOfTime,
       mayWait,
       hasSuccessor,
       master,

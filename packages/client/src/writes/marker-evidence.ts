@@ -39,6 +39,8 @@ export interface Placement {
   markedBefore?: number
   /** Defined for a durable write: an offset at which the master had it. */
   offset?: number | undefined
+  /** Whether the replicas have confirmed it, and with the marker's update all that its reply shows. */
+  isConfirmed?: boolean
 }
 
 /** The evidence that a client with `resend: 'once'` has about its writes. */

@@ -17,6 +17,7 @@ import { serverOf } from '../../server/description.js'
 import { sourceOf } from '../../server/loaded-scripts.js'
 import type { Session } from '../../session/session.js'
 import type { SideConnections } from '../../session/shutdown.js'
+import type { Placement } from '../../writes/marker-evidence.js'
 import { notConfirmed, notLeased, notReached, notSentInTime } from '../durability-error.js'
 import { type Connection, type DurableParts, WaitConnection } from './connection.js'
 import { type ExecutedWrite, judge, type WaitResult } from './verdict.js'
@@ -32,6 +33,7 @@ interface Demand {
 interface Attempt extends Demand {
   /** The promise of its command; `undefined` until that has been issued. */
   write?: Promise<unknown>
+  command?: Sendable & Placement
   isRejected?: boolean
   offset?: WriteOffset
   /** Rejects the call, whatever becomes of its command. */
@@ -128,7 +130,8 @@ export class DurableWrites implements SideConnections {
       }
       const hasUsedTime = this.#isStrict || connection.once?.protection.current.reason === 'replicas-silent'
       const leftMs = hasUsedTime ? since + timeoutMs - this.#clock.now() : timeoutMs
-      if (!attempt.isRejected && !this.#isCovered(replicas, connection))
+      const isConfirmed = this.#isStrict || attempt.command?.isConfirmed === true
+      if (!attempt.isRejected && !(isConfirmed && this.#isCovered(replicas, connection)))
         await this.#confirm(connection.redis, attempt, leftMs, reply).finally(() => {
           // Neither a confirmation nor "executed" is true of a write that was refused.
           if (attempt.offset?.mayBeRefused) throw ranWhileRefusing(name)
@@ -171,6 +174,7 @@ export class DurableWrites implements SideConnections {
   readonly #prepare = (command: Sendable): Sendable => {
     const attempt = this.#calling
     const replicas = attempt?.replicas ?? 1
+    if (attempt) attempt.command = command
     if (attempt && this.parent.connector && !this.#isCovered(replicas, this.parent)) {
       attempt.offset = new WriteOffset(this.replicas.permissions, this.#clock, this.#mayHideRefusal(command))
       prepareWrite(command).followUp = attempt.offset
@@ -196,9 +200,9 @@ export class DurableWrites implements SideConnections {
     return this.#isStrict && this.#isCovered(count, this.parent)
   }
 
-  /** Whether a write that this connection acknowledges now has reached this many replicas. */
+  /** Whether this connection waits for this many replicas by itself now. */
   #isCovered(count: ReplicaCount, { once }: Connection): boolean {
-    const option = once?.protection.isReplicated ? once.options.durable?.replicas : undefined
+    const option = once?.protection.current.level === 'durable' ? once.options.durable?.replicas : undefined
     if (option === undefined) return false
     if (typeof count === 'number') return this.replicas.available(option).required >= count
     return option === count || option === 'all'

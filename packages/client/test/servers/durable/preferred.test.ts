@@ -1,6 +1,7 @@
-import type { Options, Redis } from '@switchmaster/client'
+import { type Options, Redis } from '@switchmaster/client'
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
-import { connectionsOf, next, rejection, within } from '../support.js'
+import { startLocal } from '../../../../e2e/src/index.js'
+import { connectionsOf, next, optionsFor, rejection, within } from '../support.js'
 import { DEFAULT_MODE, piped, result, Stage, UNKNOWN } from './stage.js'
 
 const FULL = { level: 'durable', reason: null }
@@ -63,14 +64,14 @@ describe('with two replicas', () => {
     expect(copies).toContain('202')
   })
 
-  it('a user without INFO and ROLE does the same', async () => {
+  it('a user without INFO and ROLE does the same, also with distant replicas', async () => {
+    await stage.cluster.delay(stage.cluster.master, stage.cluster.replicas, 120)
     const redis = await stage.clientWithout(['-@dangerous'], { ...DEFAULT_MODE, natMap: undefined })
     const levels = levelsOf(redis)
     await freeze()
     expect(await redis.incr('n')).toBe(1)
-    const restored = next(redis, 'protection-changed', 15_000)
     await thaw()
-    await restored
+    await stage.until('the full level', () => redis.incr('n').then(() => levels.length > 1))
     expect(levels).toEqual(['once replicas-silent', 'durable null'])
   })
 
@@ -179,4 +180,13 @@ it('goes on at once without a replica, and waits as soon as there is one', async
   } finally {
     await stage.close()
   }
+})
+
+it('a replica that cannot be promoted does not count as protection, however well it confirms', async () => {
+  await using cluster = await startLocal({ replicas: 1, sentinels: 1, config: { 'replica-priority': '0' } })
+  await using redis = new Redis(optionsFor(cluster, DEFAULT_MODE))
+  const levels = levelsOf(redis)
+  await expect.poll(() => redis.topology.replicas[0]?.priority, { timeout: 20_000 }).toBe(0)
+  for (const end = performance.now() + 4000; performance.now() < end;) await redis.incr('n')
+  expect(levels).toEqual(['once no-replica'])
 })

@@ -23,6 +23,7 @@ const lengthIn = async (database: number): Promise<unknown> =>
 
 describe.each<[string, Options]>([
   ['the default user', {}],
+  ['a client with durable: false', { durable: false }],
   ['a user without the marker', login('own-keys')],
   ['a user without ROLE', login('no-role')],
 ])('process.exit() sends what %s has issued', (_, more) => {
@@ -31,6 +32,18 @@ describe.each<[string, Options]>([
   it.each([
     ['first writes', `for (let i = 0; i < 10; i++) ${push}`, 0],
     ['a write in each tick', `await redis.set('app:k', 1); for (let i = 0; i < 10; i++) { ${push}; ${tick} }`, 0],
+    [
+      'writes after a flush of the marker and of the scripts',
+      `await redis.set('app:k', 1); const other = redis.duplicate({ durable: false, username: 'default' })
+      await other.flushall(); await other.script('FLUSH'); for (let i = 0; i < 10; i++) ${push}`,
+      0,
+    ],
+    [
+      'writes of a later listener for exit',
+      `await redis.set('app:k', 1); await redis.select(1); await ${push}
+      process.on('exit', () => { for (let i = 0; i < 8; i++) ${push}; redis.multi().rpush('app:l', 1).exec() })`,
+      1,
+    ],
     [
       'writes and transactions behind SELECT',
       `await redis.set('app:k', 1); redis.incr('app:n'); redis.select(1)
@@ -82,6 +95,27 @@ describe.each<[string, (redis: Redis) => unknown]>([
   })
 })
 
+it.each<[string, number, (redis: Redis, index: number) => Promise<unknown>]>([
+  ['that each need a batch', 30_000, (redis, i) => redis.rpush(`l${i}`, 1)],
+  ['that each wait behind SELECT', 200, (redis, i) => Promise.all([redis.select(0), redis.rpush(`l${i}`, 1)])],
+])('disconnect() is through in time with many writes %s', async (_, count, write) => {
+  const redis = await stage.client({ ...DEFAULT_MODE, natMap: undefined, disconnectTimeout: 4000 })
+  const replies = Promise.all(Array.from({ length: count }, (_, i) => write(redis, i)))
+  redis.disconnect()
+  await replies
+  expect(await stage.ask('EVAL', "return #redis.call('keys', 'l*')", 0)).toBe(count)
+})
+
+it('a socket that is freed at once has sent the writes behind a batch', async () => {
+  const redis = await stage.client({ ...DEFAULT_MODE, natMap: undefined })
+  const replies = results(
+    Array.from({ length: 300 }, (_, i) => (i === 200 ? redis.select(0) : redis.rpush('app:l', i))),
+  )
+  await redis.close({ drainMs: 0 })
+  await replies
+  await stage.until('all writes', async () => (await lengthIn(0)) === 299)
+})
+
 it('a command that is issued after disconnect() is not sent, although earlier ones still are', async () => {
   const redis = await stage.client({ ...DEFAULT_MODE, natMap: undefined })
   const before = result(redis.incr('n'))
@@ -94,9 +128,11 @@ it('a socket that is freed at once still yields the replies that have arrived', 
   const redis = await stage.client({ ...DEFAULT_MODE, natMap: undefined })
   await stage.cluster.pause(stage.cluster.replicas[0])
   const write = result(redis.incr('n'))
+  const strict = result(redis.durable({ replicas: 1, timeoutMs: 5000 }).incr('n'))
   await stage.overdue(redis)
   await redis.close({ drainMs: 0 })
-  expect(await write).toBe(1)
+  expect([await write, await strict]).toEqual([1, 'DURABILITY_NOT_REACHED unknown'])
+  expect(redis.stats().protection).toEqual({ level: 'once', reason: 'closing' })
 })
 
 it('a strict client does not acknowledge a write that is unconfirmed at disconnect()', async () => {

@@ -5,6 +5,7 @@ const SILENT: WaiverFacts = {
   shortageMs: 1500,
   isCatchingUp: false,
   closingMs: undefined,
+  isOutOfTime: false,
   mayWait: true,
   hasSuccessor: true,
   master: { hasMinimum: false, isFollowed: true },
@@ -28,6 +29,7 @@ it.each<[string, Partial<WaiverFacts>, string | undefined]>([
   ['no replica, on a master with a minimum', { ...ALONE, master: STRICT }, undefined],
   ['WAIT denied, on a master with a minimum', { mayWait: false, master: STRICT }, 'wait-refused'],
   ['a client that has been closing for a while', { closingMs: 400, master: STRICT }, 'closing'],
+  ['a connection that is about to be destroyed', { isOutOfTime: true, shortageMs: undefined }, 'closing'],
   ['a client that has just begun to close', { closingMs: 0, master: STRICT }, undefined],
   ['a client that closes while the replicas answer', { closingMs: 5000, shortageMs: undefined }, undefined],
 ])('%s', (_, facts, reason) => {
