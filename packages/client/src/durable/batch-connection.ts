@@ -175,7 +175,7 @@ export class BatchConnection {
     this.wire.flush()
   }
 
-  /** The socket is about to be destroyed, so what was issued leaves now, whatever it waits for. No reply will be read. */
+  /** The socket is about to be destroyed, so what was issued leaves now, apart from blocking pops. No reply will be read. */
   sendRest(): void {
     const { wire, backlog, recorder } = this.#parts
     if (!this.#mayUseSocket) return
@@ -187,7 +187,7 @@ export class BatchConnection {
     }
     for (let entry = backlog.cursor; entry && entry.state !== 'in-doubt'; entry = backlog.cursor) {
       backlog.cursor = entry.next
-      if (!entry.isWaiting || this.#isGivenUp(entry)) continue
+      if (!entry.isWaiting || this.#isGivenUp(entry) || entry.kind === 'blocking') continue
       entry.markSent('unmarked')
       recorder.addUnscripted(entry)
     }
@@ -552,7 +552,11 @@ export class BatchConnection {
     const sender = this.#sender
     const isFirst = entry === this.backlog.first
     const writes = kind !== 'message'
-    if (restriction === 'must-block' && this.#phase === 'finishing') return
+    // A job that arrives as the connection ends would be lost, so no wait begins now.
+    if (kind === 'blocking' && this.#phase === 'finishing') {
+      if (restriction !== 'must-block') sender.reject(entry, withOutcome(connectionClosed(), false))
+      return
+    }
     if (sender.goesUnmarked(writes)) {
       if (sender.isOpenUnmarked(writes) && (isFirst || kind !== 'blocking')) sender.sendUnmarked(entry)
       return

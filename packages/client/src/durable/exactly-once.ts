@@ -268,7 +268,9 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
       const isAnswered = hasReply || entry.served !== undefined
       const isSent = isRewound || (route !== undefined && (isAnswered || !isRestUnexecuted))
       if (isSent) sent.push(entry)
+      const mayDropJob = !hasReply && isPop(entry) && !connection?.closing.hasEndedPromptly
       if (isSent && (route === 'unmarked' || (connection?.lacksMarker && earlier === undefined))) {
+        if (isEnding && mayDropJob) reportPop(this.#parts, command)
         states.set(command, this.#lostUnmarked(entry))
         continue
       }
@@ -291,7 +293,7 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
         const mayRunLate = isRewound || route === 'multi' || route === 'alone'
         this.#marker.isContested ||= mayRunLate
         if (mayRunLate || entry.restriction === 'must-block') this.#oldConnections.lost(entry.unbatched?.pop)
-        if (isPop(entry) && !connection?.closing.hasEndedPromptly) this.#reportIfDropped(command)
+        if (mayDropJob) this.#reportIfDropped(command)
         if (kind === 'read' && isTracked && blocks(command)) delivery().tally.count('resent', command)
       }
       const obeysRule = hasOwnRule(command) && command.doubt?.reply?.isFinal !== true

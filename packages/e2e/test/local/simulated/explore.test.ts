@@ -41,6 +41,7 @@ describe('explore --simulate', { timeout: 900_000 }, () => {
     ['a worker disconnects as its job arrives', '104000084 --durable true'],
     ['a process disconnects while its read of a replaced master is held', '3088 --durable true'],
     ['a worker disconnects while a pause holds its job in the holding list', '1081002612 --durable true --hooks'],
+    ['a worker closes while its pop is held for the replicas', '1081006348 --durable true'],
     ['a process reads after it has stalled through a failover', '1081000856 --durable true --hooks'],
   ])('passes when %s', async ([, args]) => {
     expect(await explore('--simulate', '--seeds', ...args.split(' '))).toContain('1 of 1 schedules passed')
