@@ -199,7 +199,7 @@ groups:
         expr: sum by (namespace, switchmaster_master_name) (switchmaster_protection_reduced) > 0
         for: 5m
         labels: { severity: warning }
-        annotations: { summary: An application writes without a replica or without its marker. Its log gives the reason. }
+        annotations: { summary: An application writes without a replica or its marker. Its log gives the reason. }
       - alert: RedisWriteLeaseWaived
         expr: |
           sum by (namespace, switchmaster_master_name) (switchmaster_lease_state{switchmaster_state="waived"}) > 0
