@@ -224,6 +224,11 @@ export class BatchConnection {
   }
 
   #finish(): void {
+    // A pop that has been held until now would take a job just when nobody may be left to read the reply.
+    for (const entry of this.#parts.obstacles.since === undefined ? [] : this.backlog) {
+      if (entry.kind === 'blocking' && entry.state === 'queued' && entry.restriction !== 'must-block')
+        this.#sender.reject(entry, withOutcome(connectionClosed(), false))
+    }
     this.#phase = 'finishing'
     this.#sender.finish()
     this.#parts.rounds.finish()
@@ -552,11 +557,7 @@ export class BatchConnection {
     const sender = this.#sender
     const isFirst = entry === this.backlog.first
     const writes = kind !== 'message'
-    // A job that arrives as the connection ends would be lost, so no wait begins now.
-    if (kind === 'blocking' && this.#phase === 'finishing') {
-      if (restriction !== 'must-block') sender.reject(entry, withOutcome(connectionClosed(), false))
-      return
-    }
+    if (restriction === 'must-block' && this.#phase === 'finishing') return
     if (sender.goesUnmarked(writes)) {
       if (sender.isOpenUnmarked(writes) && (isFirst || kind !== 'blocking')) sender.sendUnmarked(entry)
       return

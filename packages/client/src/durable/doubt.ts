@@ -122,8 +122,9 @@ export const judge = (
   return doubt.unbatched && !doubt.unbatched.isMarked ? { type: 'unknown', because: 'unbatched' } : SEND
 }
 
-/** Whether `with()` has given a command a rule for its retry that can say more than the marker does. */
-export const hasOwnRule = ({ resend }: Sendable): boolean => resend !== undefined && resend !== 'safe'
+/** Whether `with()` has given a command a rule for its retry that the default yields to. A client that asks for the marker does not. */
+export const hasOwnRule = ({ resend }: Sendable, isPreferred: boolean): boolean =>
+  isPreferred && resend !== undefined && resend !== 'safe'
 
 /** Whether a pop that has this verdict may just as well have taken nothing. One that has ended may have timed out. */
 export const mayBeUnserved = ({ kind, call }: Entry, { unbatched }: Doubt, { type }: Verdict): boolean =>

@@ -646,7 +646,8 @@ export class Sender {
       verdict = { type: 'repeat' }
     }
     // The call's own rule has allowed a retry, or the command would have been rejected with its connection.
-    if (hasOwnRule(command) && (verdict.type === 'unknown' || verdict.type === 'executed')) verdict = { type: 'repeat' }
+    if (hasOwnRule(command, this.#parts.isPreferred) && (verdict.type === 'unknown' || verdict.type === 'executed'))
+      verdict = { type: 'repeat' }
     const ticket = kind === 'message' || (kind === 'read' && !this.isDurableRead(command)) ? 0 : link.ticket
     entry.requeue()
     switch (verdict.type) {

@@ -212,6 +212,7 @@ export class Command implements Sendable {
   position: unknown
   markedBefore: unknown
   offset: unknown
+  isConfirmed: unknown
   /** durable/exactly-once.ts */
   doubt: unknown
   /** reads/read.ts */

@@ -1,3 +1,4 @@
+import { createRequire } from 'node:module'
 import type { PopUncertainEvent, Redis } from '@switchmaster/client'
 import { Pipeline } from 'ioredis'
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest'
@@ -81,6 +82,9 @@ it('holds writes without an offline queue when a demotion ends its WAIT', async 
 it('confirms a burst in two groups, and sends both at disconnect()', async () => {
   // A process that has stalled for 25 ms sends nothing in the middle of a burst.
   using _neverStalls = vi.spyOn(reading, 'isRecent', 'get').mockReturnValue(true)
+  // Nor does a client of distant replicas, which a busy machine can make these seem.
+  const { Latency } = createRequire(import.meta.url)('../../../dist/durable/latency.js')
+  using _near = vi.spyOn(Latency.prototype, 'spacingMs', 'get').mockReturnValue(0)
   // The loss sampler's WAIT would count as a round.
   const redis = await stage.client({ durable: true, failover: { reportLoss: false } })
   const burst = () => Array.from({ length: 600 }, () => redis.incr('n'))

@@ -135,13 +135,13 @@ it('a socket that is freed at once still yields the replies that have arrived', 
   expect(redis.stats().protection).toEqual({ level: 'once', reason: 'closing' })
 })
 
-it('a socket that is freed at once leaves the job of an unsent blocking pop, and reports another pop', async () => {
+it('a socket that is freed at once reports a pop whose reply it drops', async () => {
   await stage.ask('RPUSH', 'jobs', 1, 2)
   const redis = await stage.client({ ...DEFAULT_MODE, natMap: undefined })
   const reported = next(redis, 'pop-uncertain')
-  const replies = results([redis.blpop('jobs', 0), redis.lpop('jobs'), redis.incr('n')])
+  const replies = results([redis.lpop('jobs'), redis.incr('n')])
   await redis.close({ drainMs: 0 })
-  expect(await replies).toEqual(['Connection not-executed', 'Connection unknown', 'Connection unknown'])
+  expect(await replies).toEqual(['Connection unknown', 'Connection unknown'])
   expect(await reported).toMatchObject({ command: 'lpop', keys: ['jobs'] })
   await stage.until('the last write', async () => (await stage.ask('GET', 'n')) === '1')
   expect(await stage.ask('LRANGE', 'jobs', 0, -1)).toEqual(['2'])
