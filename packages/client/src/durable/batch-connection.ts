@@ -207,6 +207,8 @@ export class BatchConnection {
     this.closing.begin(endSocket)
     if (this.#phase === 'open') this.#finish()
     if (this.#phase === 'closed') endSocket()
+    // If the socket is destroyed in this tick, the server would discard the writes that follow a new WAIT.
+    else if (this.backlog.cursor) nextTick(this.#advance)
     else this.#advance()
   }
 

@@ -296,7 +296,11 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
         if (mayDropJob) this.#reportIfDropped(command)
         if (kind === 'read' && isTracked && blocks(command)) delivery().tally.count('resent', command)
       }
-      const obeysRule = hasOwnRule(command, this.#parts.options.isPreferred) && command.doubt?.reply?.isFinal !== true
+      // With `'all'`, the marker is asked first.
+      const obeysRule =
+        hasOwnRule(command, this.#parts.options.isPreferred) &&
+        command.resend !== 'all' &&
+        command.doubt?.reply?.isFinal !== true
       states.set(command, isSent ? (isTracked && !obeysRule ? 'tracked' : 'untracked') : 'unsent')
     }
     // The next connection loads the scripts when it opens, and a command that is recovered from the marker does not run there.
