@@ -111,7 +111,8 @@ const runOf = ({ seed, class: kind, client, cluster }: Plan, { nodes, sentinels 
   client,
   cluster,
   ...((kind === 'scripts' || kind === 'single') && { hasOneFaultPerRound: true }),
-  hasLease: client.failover.isolation !== 'serve',
+  // The lease needs INFO, ROLE and WAIT.
+  hasLease: client.failover.isolation !== 'serve' && cluster.denies !== 'wait' && cluster.denies !== 'info-and-role',
   nodes: addressesOf(nodes),
   sentinels: addressesOf(sentinels),
 })

@@ -6,7 +6,8 @@ vi.setConfig({ testTimeout: 300_000 })
 
 /** Returns each change of the state, the ends of outages and the notes of `body` in order, with the warnings about writes. */
 const observe = (client: object, body: string) =>
-  run(`
+  run(
+    `
     const cluster = await startSimulated(harness, { downAfterMs: 600_000 })
     const { master, replicas, sentinels, masterName: name } = cluster
     const command = (text) => cluster.command(master, ...text.split(' '))
@@ -27,7 +28,10 @@ const observe = (client: object, body: string) =>
       for (let at = 0; at < ms; at += everyMs) { place.run(send).catch(() => {}); await sleep(everyMs) }
     }
     ${body}
-    return seen`)
+    return seen`,
+    // A user who loses the right to write also loses the marker, which the client reports.
+    { NODE_OPTIONS: '--disable-warning=SWITCHMASTER_PROTECTION_REDUCED' },
+  )
 
 const commands = (...texts: string[]): string => texts.map((text) => `await command('${text}')`).join('; ')
 

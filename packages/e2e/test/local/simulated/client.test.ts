@@ -34,9 +34,15 @@ it('a durable write keeps waiting for a long resync through a reconnect', () => 
 })
 
 it.each([
-  ['waits for a live replica that follows late', 'heal()', 2],
-  ['is rejected once no replica is left', 'await cluster.kill(replicas[1])', 'NOREPLICAS'],
-])('after a crash, a write %s', (_, then, expected) => {
+  ['waits for a live replica that follows late', {}, 'heal()', 2],
+  ['that is not durable waits for it too', { durable: false }, 'heal()', 2],
+  [
+    'that is not durable is rejected once no replica is left',
+    { durable: false },
+    'await cluster.kill(replicas[1])',
+    'NOREPLICAS',
+  ],
+])('after a crash, a write %s', (_, client, then, expected) => {
   const body = `
     await cluster.command(replicas[0], 'CONFIG', 'SET', 'replica-priority', 1)
     const heal = await cluster.isolate(replicas[0], { from: replicas[1] })
@@ -46,7 +52,7 @@ it.each([
     await sleep(8000)
     ${then}
     return Promise.race([reply, sleep(10_000)])`
-  expect(withClient({ downAfterMs: 2500, config: { 'min-replicas-to-write': '1' } }, {}, body)).toBe(expected)
+  expect(withClient({ downAfterMs: 2500, config: { 'min-replicas-to-write': '1' } }, client, body)).toBe(expected)
 })
 
 it("one replica confirms a process's first durable write long after a restart of the master", () => {
