@@ -157,7 +157,9 @@ test('the master and a client are cut off from all others: what it accepts and l
   const it = cluster()
   const old = it.master
   const client = await it.client()
-  const writers = await client.write({ key: 'cut-off' })
+  // A master that is cut off gets no write of the default acknowledged, so the servers' own bound would not show.
+  const env = { REDIS_SENTINEL_SERVICE_HOST: '', REDIS_URL: 'redis+sentinel://redis-sentinel?durable=false' }
+  const writers = await client.write({ key: 'cut-off', env })
   let [cut, promoted] = [0, 0]
   const cutOff = async () => {
     const begun = performance.now()
