@@ -89,6 +89,8 @@ it('confirms a burst in two groups, and sends both at disconnect()', async () =>
   const redis = await stage.client({ durable: true, failover: { reportLoss: false } })
   const burst = () => Array.from({ length: 600 }, () => redis.incr('n'))
   await redis.incr('n')
+  // A round of that write can still be outstanding, and no group is confirmed early behind one.
+  await redis.ping()
   const before = await stage.calls('wait')
   expect(await Promise.all(burst())).toEqual(Array.from({ length: 600 }, (_, index) => index + 2))
   expect(await stage.calls('wait')).toBeGreaterThanOrEqual(before + 2)
