@@ -226,7 +226,7 @@ export class BatchConnection {
   }
 
   #finish(): void {
-    // A pop that has been held until now would take a job just when nobody may be left to read the reply.
+    // A held pop would take a job whose reply the closing connection may not read.
     for (const entry of this.#parts.obstacles.since === undefined ? [] : this.backlog) {
       if (entry.kind === 'blocking' && entry.state === 'queued' && entry.restriction !== 'must-block')
         this.#sender.reject(entry, withOutcome(connectionClosed(), false))

@@ -6,8 +6,8 @@ import { DONE, type MarkerProgress, progressOf } from '../writes/marker-evidence
 import { warnOfUnkeptReplies } from './errors.js'
 import { type Creation, encode, isError, isTemporary, obstacleOf, type Progress, readProgress } from './marker.js'
 import type { ConnectionParts } from './parts.js'
-import { REPLICAS } from './read-check.js'
 import { isStoredAs, type Receipt } from './receipts.js'
+import { REPLICAS } from './replication-query.js'
 
 /** What the marker showed at its last reset. `ticket` covers all of that. */
 export interface Link {

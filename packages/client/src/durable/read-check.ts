@@ -2,14 +2,10 @@ import type { Clock } from '../base/clock.js'
 import { specOf } from '../commands/spec.js'
 import type { TopologyConnector } from '../connection/connector.js'
 import { WAIT_SLICE_MS } from '../replication/wait-loop.js'
-import { parseInfo } from '../server/info.js'
-import { followingReplicas } from '../server/replication.js'
 import type { Entry } from './entry.js'
-import { encode, isError } from './marker.js'
+import { queryReplication } from './replication-query.js'
 import type { Durability } from './rounds.js'
 import type { Wire } from './wire.js'
-
-export const REPLICAS: string = encode('info', 'replication')
 
 /** The evidence for one read also covers those that are issued within this time. */
 const FRESH_MS = 100
@@ -65,9 +61,7 @@ export class ReadCheck {
     if (askedAt < this.#nextQuestionAt) return
     this.#isWanted = false
     this.#nextQuestionAt = Number.POSITIVE_INFINITY
-    wire.request(REPLICAS, 1, ([reply]) => {
-      connector.permissions.note('info', reply)
-      const following = isError(reply) ? [] : followingReplicas(parseInfo(String(reply)))
+    queryReplication(wire, connector.permissions, ({ following }) => {
       const isFollowed = connector.watch.replication.confirmedOffset(following) >= 0
       this.#nextQuestionAt = isFollowed ? askedAt : askedAt + WAIT_SLICE_MS
       if (isFollowed) this.#clear(askedAt)

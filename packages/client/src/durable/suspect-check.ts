@@ -1,10 +1,8 @@
 import { isSuspect, runnerOf } from '../delivery/suspects.js'
-import { parseInfo } from '../server/info.js'
-import { followingReplicas } from '../server/replication.js'
 import type { Entry } from './entry.js'
-import { isError } from './marker.js'
 import { RETRY_MS } from './obstacles.js'
-import { REPLICAS, type ReadCheckParts } from './read-check.js'
+import type { ReadCheckParts } from './read-check.js'
+import { queryReplication } from './replication-query.js'
 import type { Wire } from './wire.js'
 
 /** All commands behind a suspect wait too, so a replica that never follows must not hold it for long. */
@@ -42,9 +40,7 @@ export class SuspectCheck {
     const isOverdue = askedAt - this.#firstQuestionAt >= MAX_WAIT_MS
     this.#isWanted = false
     this.#nextQuestionAt = Number.POSITIVE_INFINITY
-    wire.request(REPLICAS, 1, ([reply]) => {
-      connector.permissions.note('info', reply)
-      const following = isError(reply) ? [] : followingReplicas(parseInfo(String(reply)))
+    queryReplication(wire, connector.permissions, ({ following }) => {
       this.#isCleared = isOverdue || !connector.watch.replication.isPartlyFollowed(following)
       this.#nextQuestionAt = askedAt + RETRY_MS
     })

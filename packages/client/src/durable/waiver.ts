@@ -2,10 +2,7 @@ import type { Clock } from '../base/clock.js'
 import type { TopologyConnector } from '../connection/connector.js'
 import type { WaiverReason } from '../delivery/protection.js'
 import { WAIT_SLICE_MS } from '../replication/wait-loop.js'
-import { parseInfo } from '../server/info.js'
-import { followingReplicas, hasMinimumOfReplicas } from '../server/replication.js'
-import { isError } from './marker.js'
-import { REPLICAS } from './read-check.js'
+import { queryReplication } from './replication-query.js'
 import type { Rounds } from './rounds.js'
 import type { Wire } from './wire.js'
 
@@ -63,7 +60,7 @@ interface WaiverParts {
   readonly rounds: Rounds
 }
 
-/** Gathers the facts for {@link reasonToGoOn} on one connection. It asks nobody while the replicas confirm in time. */
+/** Gathers the facts for {@link reasonToGoOn} on one connection. It sends no query while the replicas confirm in time. */
 export class WaiverCheck {
   readonly #parts: WaiverParts
   #report: (MasterReport & { readonly readAt: number }) | undefined
@@ -124,15 +121,9 @@ export class WaiverCheck {
     if (this.#report && now - this.#report.readAt < WAIT_SLICE_MS) return this.#report
     if (this.#isAsking) return undefined
     this.#isAsking = true
-    wire.request(REPLICAS, 1, ([reply]) => {
-      const info = parseInfo(String(reply))
-      permissions.note('info', reply)
+    queryReplication(wire, permissions, ({ following, hasMinimum }) => {
       this.#isAsking = false
-      this.#report = {
-        hasMinimum: isError(reply) || hasMinimumOfReplicas(info),
-        isFollowed: watch.replication.mayPromoteOneOf(followingReplicas(info)),
-        readAt: clock.now(),
-      }
+      this.#report = { hasMinimum, isFollowed: watch.replication.mayPromoteOneOf(following), readAt: clock.now() }
     })
     return undefined
   }
