@@ -14,9 +14,13 @@ afterAll(() => stage?.close())
 const OWN_KEYS = 'resetkeys ~app:*'
 const UNMARKED = { level: 'replicated', reason: 'marker-refused' }
 
+let users = 0
+
+// The process remembers a user's denials for a while, so each test has a user of its own.
 const userWith = async (rules: string, more: Options = {}): Promise<Redis> => {
-  await stage.ask('ACL', 'SETUSER', 'app', 'reset', 'on', '>secret', '~*', '&*', '+@all', ...rules.split(' '))
-  return stage.newClient({ ...DEFAULT_MODE, username: 'app', password: 'secret', ...more })
+  const username = `app-${++users}`
+  await stage.ask('ACL', 'SETUSER', username, 'on', '>secret', '~*', '&*', '+@all', ...rules.split(' '))
+  return stage.newClient({ ...DEFAULT_MODE, username, password: 'secret', ...more })
 }
 
 const times = <T>(count: number, issue: (index: number) => T): T[] => Array.from({ length: count }, (_, i) => issue(i))
@@ -122,11 +126,12 @@ describe('without the marker', () => {
 
   it('a permission that is taken away costs no write, and a grant takes effect on the next connection', async () => {
     const redis = await userWith('allkeys')
+    const user = String(redis.options.username)
     await redis.incr('app:n')
-    await stage.ask('ACL', 'SETUSER', 'app', ...OWN_KEYS.split(' '))
+    await stage.ask('ACL', 'SETUSER', user, ...OWN_KEYS.split(' '))
     expect(await Promise.all(times(3, () => redis.incr('app:n')))).toEqual([2, 3, 4])
     expect(redis.stats().protection).toEqual(UNMARKED)
-    await stage.ask('ACL', 'SETUSER', 'app', 'allkeys')
+    await stage.ask('ACL', 'SETUSER', user, 'allkeys')
     stage.relay.cut()
     await stage.until('another connection', () => redis.stats().reconnects)
     expect([await redis.incr('app:n'), redis.stats().protection]).toEqual([5, { level: 'durable', reason: null }])
