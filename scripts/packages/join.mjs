@@ -39,6 +39,7 @@ const ON_FIRST_USE = [
   'durable/method/durable-writes',
   'reads/client-reads',
   'switchover/switchover',
+  'unmarked/index',
 ]
 
 /** What every client loads is one file. The features' error classes belong to it, because the package exports them. */

@@ -24,8 +24,7 @@ import type { Timing } from './options/types.js'
 import { Subscriber } from './pubsub/subscriber.js'
 import type { ClientReads, ReadsParts } from './reads/client-reads.js'
 import { Session } from './session/session.js'
-import { WriteTracker } from './writes/tracker.js'
-import type { TrailingRole } from './writes/trailing-role.js'
+import { type OwnSamples, WriteTracker } from './writes/tracker.js'
 
 /** The stages of one client. A feature that is off has none. */
 export interface Stages {
@@ -35,7 +34,7 @@ export interface Stages {
   readonly writes?: WriteTracker | undefined
   /** This is no stage itself: it observes `writes`. */
   readonly loss?: LossReporter | undefined
-  readonly trailingRole?: TrailingRole | undefined
+  readonly trailingRole?: OwnSamples | undefined
   readonly cache?: ClientCache | undefined
   readonly processWrites?: ProcessWrites
   readonly silence?: SilenceGuard
@@ -59,7 +58,7 @@ const ORDER: ReadonlyArray<Exclude<keyof Stages, 'loss'>> = [
   'session',
   // writes/tracker.ts, with `failover.reportLoss` or a lease. send, input, reply, status: records acknowledged writes.
   'writes',
-  // writes/trailing-role.ts, with the same unless there is `once`. receive, status: takes the reply to a ROLE behind writes.
+  // unmarked/trailing-role.ts, with the same unless there is `once`. receive, status: takes the reply to a ROLE behind writes.
   'trailingRole',
   // cache/client-cache.ts, with `cache`. send, reply, push, status: answers hits, fills and invalidates.
   'cache',
@@ -88,6 +87,7 @@ const ORDER: ReadonlyArray<Exclude<keyof Stages, 'loss'>> = [
 // These features are loaded only by the clients that use them, which keeps the import fast.
 const loadReads = () => require('./reads/client-reads.js') as typeof import('./reads/client-reads.js')
 const loadCache = () => require('./cache/client-cache.js') as typeof import('./cache/client-cache.js')
+const loadUnmarked = () => require('./unmarked/index.js') as typeof import('./unmarked/index.js')
 
 /** What the stages of a client are made from. A client without sentinels has no `connector`. */
 export interface Setting {
@@ -199,19 +199,24 @@ const failoverStages = (
   const waitedMs: SilenceGuard['waitedMs'] = (command) => silence.waitedMs(command)
   const subscriber = new Subscriber({ ...shared, idleMs, gate: () => delivery.gate })
   const policy = once ?? UNTRACKED
-  const delivery: Delivery = new Delivery({
-    ...shared,
-    policy,
-    subscriberMove: subscriber,
-    failover,
-    resend,
-    reading,
-    isMasterAlone: () => writes?.active?.sampler.log.latest?.replicas.length === 0,
-    waitedMs,
-  })
+  const delivery: Delivery = new Delivery(
+    {
+      ...shared,
+      policy,
+      subscriberMove: subscriber,
+      failover,
+      resend,
+      reading,
+      isMasterAlone: () => writes?.active?.sampler.log.latest?.replicas.length === 0,
+      waitedMs,
+    },
+    (parts) => new (loadUnmarked().TailRetries)(parts),
+  )
   const recordsWrites = connector.isForMaster && (loss !== undefined || failover.isolation !== 'serve')
   const tracked = { redis, connector, marker: once, ...connector.access }
-  const writes = recordsWrites ? new WriteTracker(tracked) : undefined
+  const writes = recordsWrites
+    ? new WriteTracker(tracked, (sampled) => new (loadUnmarked().TrailingRole)({ ...shared, sampled }))
+    : undefined
   return {
     autoPipelining: autoPipeliningOf(redis),
     session,

@@ -37,9 +37,8 @@ import {
 } from './history.js'
 import type { DeliveryOptions, Tracking } from './options.js'
 import { Outage } from './outage.js'
-import { describeRefusal } from './retry/refusal.js'
-import { Retries } from './retry/retries.js'
-import { isBlockingRead, type Refused } from './retry/tail.js'
+import { describeRefusal } from './refusal.js'
+import { isBlockingRead, NO_RETRIES, type Refused, type Retries, type RetriesParts, showsRefusal } from './retries.js'
 import { recordStall, runnerOf, STALL_MS } from './suspects.js'
 import { Tally } from './tally.js'
 import { UnsentCommands } from './unsent.js'
@@ -73,7 +72,8 @@ export class Delivery implements Stage {
   readonly waits: WaitMonitor
   readonly #options: DeliveryOptions
   readonly #writer: Writer
-  readonly #retries: Retries
+  readonly #makeRetries: () => Retries
+  #retries = NO_RETRIES
   readonly #outage: Outage
   readonly #unsent: UnsentCommands
   /** The commands that may have stalled a master, until they are settled. */
@@ -81,11 +81,11 @@ export class Delivery implements Stage {
   /** The commands that were unanswered during a silence on this connection which was long enough for a failover. */
   #stalled = new WeakSet<Sendable>()
 
-  constructor(options: DeliveryOptions) {
+  constructor(options: DeliveryOptions, makeRetries: (parts: RetriesParts) => Retries) {
     const { connector } = options
     const changed = () => this.changeover.reconsider()
     const tally = new Tally(connector.watch)
-    const isCollecting = () => retries.isCollecting
+    const isCollecting = () => this.#retries.isCollecting
     const reject = this.notSent
     const unsent = new UnsentCommands({ ...options, gate: () => gate, isCollecting, reject })
     const writer = new Writer(options, changed, (item) => unsent.queued(item))
@@ -97,18 +97,20 @@ export class Delivery implements Stage {
       reject,
       queued: () => unsent.size,
     })
-    const retries: Retries = new Retries({
-      ...options,
-      tally,
-      gate,
-      changed,
-      write: writer.send,
-      requeue: (items) => this.#requeue(items),
-      reject: this.reject,
-      onRefusal: (command, refused) => this.#refused(command, refused),
-      onSuspicion: () => this.#interruptBlockingRead(),
-      onUnproven: () => this.changeover.unblock(),
-    })
+    this.#makeRetries = () =>
+      makeRetries({
+        ...options,
+        tally,
+        gate,
+        changed,
+        write: writer.send,
+        requeue: (items) => this.#requeue(items),
+        reject: this.reject,
+        onRefusal: (command, refused) => this.#refused(command, refused),
+        onSuspicion: () => this.#interruptBlockingRead(),
+        onUnproven: () => this.changeover.unblock(),
+      })
+    if (options.policy.hasDoubtfulReplies) this.#retries = this.#makeRetries()
     this.changeover = new Changeover({
       ...options,
       gate,
@@ -122,9 +124,11 @@ export class Delivery implements Stage {
     this.#options = options
     this.#writer = writer
     this.#unsent = unsent
-    this.#retries = retries
     this.#outage = new Outage(options.clock)
-    this.waits = new WaitMonitor({ ...options, gate, retries, outage: this.#outage }, options.clock)
+    this.waits = new WaitMonitor(
+      { ...options, gate, retries: () => this.#retries, outage: this.#outage },
+      options.clock,
+    )
   }
 
   send(command: Sendable, stream: unknown, next: Send): unknown {
@@ -247,7 +251,7 @@ export class Delivery implements Stage {
 
   #write(command: Sendable, stream: unknown, send: Send): unknown {
     if (this.#rejectIfWaived(command)) return command.promise
-    this.#retries.guard.check(command)
+    this.#retries.guard?.check(command)
     return send(command, stream)
   }
 
@@ -281,12 +285,17 @@ export class Delivery implements Stage {
     )
   }
 
+  #retriesFor(reply: unknown): Retries {
+    if (this.#retries === NO_RETRIES && showsRefusal(reply)) this.#retries = this.#makeRetries()
+    return this.#retries
+  }
+
   #errorReply(item: Item, error: Error, next: Deliver): void {
     const { command } = item
     // An error of this package is the retry policy's conclusion, and no reply of the server.
     if (error instanceof SwitchmasterError) {
       if (!command.isSettled) this.reject(command, error)
-    } else if (!this.#retries.errorReply(item, error)) {
+    } else if (!this.#retriesFor(error).errorReply(item, error)) {
       record(command, { hasFailedOnServer: true })
       this.waits.errorReply(command, error)
       next(item, error)
@@ -297,14 +306,15 @@ export class Delivery implements Stage {
   #examine(item: Item, value: unknown, next: Deliver): void {
     const { hasDoubtfulReplies } = this.#options.policy
     // A policy that has released a reply has finished with it. A retry from here would execute the command again.
-    if (this.#retries.valueReply(item, value, hasDoubtfulReplies ? this.changeover.replyTiming : 'steady')) return
+    if (this.#retriesFor(value).valueReply(item, value, hasDoubtfulReplies ? this.changeover.replyTiming : 'steady'))
+      return
     const { command } = item
     const transaction = transactionOf(command)
     if (transaction && Array.isArray(value)) this.#writer.scripts.executed(transaction, value)
     // The key may be missing only because the first attempt has made it expire.
     const isAmbiguous = specOf(command).setsExpiry && mayHaveRun(command) && String(value) === '0'
     if (isAmbiguous && hasDoubtfulReplies) this.reject(command, expiryUncertain(command.name))
-    else if (this.#retries.guard.isSuspect(command, value)) this.reject(command, ranWhileRefusing(command.name))
+    else if (this.#retries.guard?.isSuspect(command, value)) this.reject(command, ranWhileRefusing(command.name))
     else this.#deliver(item, value, next)
   }
 
@@ -393,7 +403,7 @@ export class Delivery implements Stage {
     const { redis, connector, policy } = this.#options
     connector.ready()
     this.#unsent.connected()
-    this.#retries.guard.connected()
+    this.#retries.guard?.connected()
     policy.connected()
     for (const place of ['left-behind', 'queued'] as const)
       redis.queues.put(place, stillWaiting(redis.queues.take(place)))

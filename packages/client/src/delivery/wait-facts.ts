@@ -10,7 +10,7 @@ import type { Gate } from './gate.js'
 import { historyOf } from './history.js'
 import type { DeliveryOptions } from './options.js'
 import type { Outage } from './outage.js'
-import type { Retries } from './retry/retries.js'
+import type { Retries } from './retries.js'
 
 /** A master that lacks replicas is asked several times within this period, so a longer silence has another cause. */
 const SILENT_MS = 500
@@ -34,7 +34,7 @@ const HOLDS: Readonly<Record<GateState['type'], Hold | undefined>> = {
 
 export interface WaitSources extends Pick<DeliveryOptions, 'redis' | 'connector' | 'policy'> {
   readonly gate: Gate
-  readonly retries: Retries
+  readonly retries: () => Retries
   readonly outage: Outage
 }
 
@@ -71,7 +71,8 @@ const mayStillBlock = ({ redis, connector: { watch, isForMaster }, outage }: Wai
 export const gatherWaitFacts = (sources: WaitSources, command?: Sendable, counted?: Count): WaitFacts => {
   const routed = command && routedReadFacts(command)
   if (routed) return routed
-  const { redis, connector, policy, retries, outage } = sources
+  const { redis, connector, policy, outage } = sources
+  const retries = sources.retries()
   const { watch, isForMaster } = connector
   const connection = redis.waitFacts
   const history = command && historyOf(command)

@@ -9,7 +9,7 @@ import type { ReplicaCount } from '../options/once.js'
 import type { Count } from '../replication/count.js'
 import { transactionOf } from '../session/transactions.js'
 import { historyOf } from './history.js'
-import { deniesKey, describeRefusal, isServerWide } from './retry/refusal.js'
+import { deniesKey, describeRefusal, isServerWide } from './refusal.js'
 import type { WaitingStats } from './tally.js'
 import { gatherWaitFacts, type WaitSources } from './wait-facts.js'
 import { type WaitPeriod, WriteOutage } from './write-outage.js'
@@ -357,7 +357,7 @@ export class WaitMonitor {
     const { redis, gate, retries } = this.#sources
     const isWaiting = ({ command }: Item): boolean => !command.isSettled && this.#isWrite(command) && !blocks(command)
     const held = (): Item | undefined => gate.held.slice(0, MAX_SCANNED).find(isWaiting)
-    const withheld = retries.tail?.find(isWaiting, MAX_SCANNED)
+    const withheld = retries().tail?.find(isWaiting, MAX_SCANNED)
     return (withheld ?? redis.queues.find(isWaiting, MAX_SCANNED) ?? held())?.command
   }
 }

@@ -1,7 +1,7 @@
 import { blockingMs, hasInvalidTimeout } from '../commands/blocking.js'
 import { withoutExpiry } from '../commands/effects.js'
 import { type Call, specOf } from '../commands/spec.js'
-import { refusalOf } from '../delivery/retry/refusal.js'
+import { refusalOf } from '../delivery/refusal.js'
 import type { Sendable } from '../ioredis/command.js'
 import { definedScriptOf } from '../ioredis/scripts.js'
 import { hasInherited } from '../replication/lineage.js'

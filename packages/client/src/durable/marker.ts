@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto'
-import { causeOf, refusalOf } from '../delivery/retry/refusal.js'
+import { causeOf, refusalOf } from '../delivery/refusal.js'
 import { encodeCommand, encodeWord, isDenied } from '../server/exchange.js'
 import { type HistoryPoint, isSuccessor, type ReplicationInfo } from '../server/replication.js'
 import { DONE, missingAfter, progressOf } from '../writes/marker-evidence.js'

@@ -5,7 +5,7 @@ import { isNoScript, mayHideRefusal, needsWrites, startsUnchecked } from '../com
 import { specOf } from '../commands/spec.js'
 import { withOutcome } from '../delivery/errors.js'
 import { mayHaveTakenEffect, record } from '../delivery/history.js'
-import { scriptMayHavePublished } from '../delivery/retry/published.js'
+import { scriptMayHavePublished } from '../delivery/published.js'
 import { isSuspect } from '../delivery/suspects.js'
 import { ownCommand, type Sendable, stopBlockingTimeout, wantsText } from '../ioredis/command.js'
 import { serverOf } from '../server/description.js'

@@ -74,7 +74,7 @@ export class WrittenItem implements Item {
   readonly command: Sendable
   readonly stream: unknown
   readonly select: number
-  /** writes/trailing-role.ts */
+  /** unmarked/trailing-role.ts */
   roleSentAt: unknown
   offsetBehind: number | undefined
 

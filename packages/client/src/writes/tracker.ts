@@ -21,7 +21,6 @@ import { Floor } from './floor.js'
 import type { MarkerEvidence } from './marker-evidence.js'
 import { WriteRecord } from './record.js'
 import { SlowScripts } from './slow-scripts.js'
-import { TrailingRole } from './trailing-role.js'
 
 /** A command whose reply was withheld has the time by which its last reply had arrived. */
 type Withheld = Sendable & { repliedBy?: number }
@@ -30,6 +29,14 @@ export interface TrackerParts extends Access {
   readonly redis: Adapter
   readonly connector: TopologyConnector
   readonly marker: MarkerEvidence | undefined
+}
+
+/** Asks for the master's offset on the client's own connection, behind its writes. */
+export interface OwnSamples extends Stage {
+  /** Whether a sample is on its way. */
+  readonly isAwaited: boolean
+  /** Passes a command on, with a ROLE behind it if one is due. Frequent writes usually do without. */
+  forward(command: Sendable, stream: unknown, next: Send, isRateHigh: boolean): unknown
 }
 
 /** The change from one record to the next. */
@@ -67,7 +74,7 @@ export interface WriteObserver {
 export class WriteTracker implements Stage {
   observer: WriteObserver | undefined
   /** A client with a marker writes to its socket itself, and has none. */
-  readonly trailingRole: TrailingRole | undefined
+  readonly trailingRole: OwnSamples | undefined
   readonly #parts: TrackerParts
   readonly #scripts: SlowScripts
   #record: WriteRecord | undefined
@@ -76,15 +83,15 @@ export class WriteTracker implements Stage {
   #readAt = 0
   #serial = 0
 
-  constructor(parts: TrackerParts) {
-    const { redis, connector, marker, settings } = parts
+  constructor(parts: TrackerParts, makeTrailingRole: (sampled: OnSample) => OwnSamples) {
+    const { marker, settings } = parts
     this.#parts = parts
     this.#scripts = new SlowScripts(settings.clock, (sample, sentAt) => {
       this.#active?.coverWith(sample, Infinity)
       this.#active?.sampler.share(sample, sentAt)
     })
     if (marker) marker.onSample = this.offer
-    else this.trailingRole = new TrailingRole({ redis, connector, clock: settings.clock, sampled: this.#trailed })
+    else this.trailingRole = makeTrailingRole(this.#trailed)
   }
 
   /** The record of the last master. */

@@ -73,6 +73,7 @@ it.each([
       'lru.min',
       'client/dist/cache',
       'client/dist/reads',
+      'client/dist/unmarked',
       'client/dist/durable/method',
       'client/dist/switchover/switchover.js',
     ],

@@ -13,6 +13,7 @@ import { LoadedScripts } from '../../../src/server/loaded-scripts.js'
 import { UserPermissions } from '../../../src/server/permissions.js'
 import type { ReplicationInfo } from '../../../src/server/replication.js'
 import { Session } from '../../../src/session/session.js'
+import { TailRetries } from '../../../src/unmarked/retries.js'
 import { command, FakeRedis, lineOf, pipelineStream, table } from './fake.js'
 import { ManualClock } from './manual-clock.js'
 
@@ -109,17 +110,20 @@ export const deliver = ({
   const { sent, adapter } = redis
   const restored = { scripts: new LoadedScripts(), secrets: new SecretsKeeper(() => ({})) }
   const session = new Session({ redis: adapter, clock, commands: () => table, restored })
-  const delivery = new Delivery({
-    redis: adapter,
-    session,
-    connector: connector as unknown as TopologyConnector,
-    policy: UNTRACKED,
-    failover: FAILOVER.resolve(failover),
-    resend,
-    clock,
-    reading: Object.assign(reading, { unreadMs }),
-    waitedMs: () => 0,
-  })
+  const delivery = new Delivery(
+    {
+      redis: adapter,
+      session,
+      connector: connector as unknown as TopologyConnector,
+      policy: UNTRACKED,
+      failover: FAILOVER.resolve(failover),
+      resend,
+      clock,
+      reading: Object.assign(reading, { unreadMs }),
+      waitedMs: () => 0,
+    },
+    (parts) => new TailRetries(parts),
+  )
   adapter.use([session, delivery])
   const sendCommand = (sendable: Sendable, stream?: unknown): Sendable => {
     adapter.sendCommand(sendable, stream)

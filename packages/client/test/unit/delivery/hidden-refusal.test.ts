@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
-import { mayHaveRefused } from '../../../src/delivery/retry/hidden-refusal.js'
-import { planRetry, type Unit } from '../../../src/delivery/retry/plan.js'
 import { abilitiesOf } from '../../../src/server/description.js'
+import { mayHaveRefused } from '../../../src/unmarked/hidden-refusal.js'
+import { planRetry, type Unit } from '../../../src/unmarked/plan.js'
 
 const ERRORS = { errorstat_READONLY: 'count=1', errorstat_NOREPLICAS: 'count=1' }
 const DEMOTED = { role: 'slave', ...ERRORS }

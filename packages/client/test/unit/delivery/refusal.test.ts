@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { refusalOf } from '../../../src/delivery/retry/refusal.js'
+import { refusalOf } from '../../../src/delivery/refusal.js'
 
 it.each([
   ["READONLY You can't write against a read only replica.", 'moved'],

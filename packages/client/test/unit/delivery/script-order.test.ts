@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { mayPublishBefore } from '../../../src/delivery/retry/script-order.js'
+import { mayPublishBefore } from '../../../src/delivery/script-order.js'
 
 /** `W` stands for the refused write, and `P` for a PUBLISH. */
 const judge = (sketch: string): boolean => {

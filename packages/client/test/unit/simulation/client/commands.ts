@@ -9,6 +9,7 @@ import { Adapter } from '../../../../src/ioredis/adapter.js'
 import type { Item, Sendable } from '../../../../src/ioredis/command.js'
 import { TIMING } from '../../../../src/options/defaults.js'
 import { Session } from '../../../../src/session/session.js'
+import { TailRetries } from '../../../../src/unmarked/retries.js'
 import type { DataNode } from '../cluster/data-node.js'
 import type { Connection } from '../world/connection.js'
 import type { Process } from '../world/process.js'
@@ -84,7 +85,7 @@ export class Commands {
     }
     this.connector = connector
     this.session = session
-    this.delivery = new Delivery(options)
+    this.delivery = new Delivery(options, (parts) => new TailRetries(parts))
     this.#recovery = new Recovery(redis, connector, this.delivery, timing, this.#process.clock)
     const guard = new SilenceGuard({ redis, connector, timing, clock: this.#process.clock, ping: () => false })
     redis.use([session, guard, this.delivery, this.#recovery])

@@ -37,7 +37,7 @@ export const FAULTS: readonly Fault[] = [
     found: /^ {2}at .*exec.*\n {2}client .*(READONLY You|MASTERDOWN)/im,
     changes: [
       {
-        file: 'delivery/retry/retries.js',
+        file: 'unmarked/retries.js',
         replace: 'of transaction && Array.isArray(value) ? value : []',
         by: 'of []',
       },
@@ -50,11 +50,11 @@ export const FAULTS: readonly Fault[] = [
     found: STALE_READ,
     changes: [
       {
-        file: 'delivery/retry/plan.js',
+        file: 'unmarked/plan.js',
         replace: "if (impact === 'none')",
         by: "if (impact === 'none') return 'deliver'; if (false)",
       },
-      { file: 'delivery/retry/plan.js', replace: 'withoutOvertaken(units, actions)', by: 'actions' },
+      { file: 'unmarked/plan.js', replace: 'withoutOvertaken(units, actions)', by: 'actions' },
     ],
   },
   {
@@ -149,7 +149,7 @@ export const FAULTS: readonly Fault[] = [
     through: 'switchover',
     isSimulated: true,
     found: /^ {2}client .*(READONLY|NOREPLICAS)/m,
-    changes: [{ file: 'delivery/retry/tail.js', replace: 'this.scripts.add(command);', by: ';' }],
+    changes: [{ file: 'unmarked/tail.js', replace: 'this.scripts.add(command);', by: ';' }],
   },
   {
     name: 'a read is rejected if the connection ends before the promotion is known',

@@ -1,4 +1,4 @@
-import { COMMENT_OR_STRING, mayPublish } from '../../commands/scripts.js'
+import { COMMENT_OR_STRING, mayPublish } from '../commands/scripts.js'
 
 /** Lua's comments, strings, words, parentheses and line breaks. */
 const TOKENS = new RegExp(`${COMMENT_OR_STRING.source}|\\w+|[()]|\\r\\n?|\\n\\r?`, 'gs')

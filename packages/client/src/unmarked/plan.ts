@@ -1,5 +1,5 @@
-import { KeySet, type Keys } from '../../commands/keys.js'
-import type { Refusal } from './refusal.js'
+import { KeySet, type Keys } from '../commands/keys.js'
+import type { Refusal } from '../delivery/refusal.js'
 
 /** What executing a command can change, from the least to the most. A transaction has the greatest of its commands. */
 export const IMPACTS = ['none', 'message', 'script', 'write', 'server'] as const

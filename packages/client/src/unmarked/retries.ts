@@ -1,25 +1,24 @@
-import { timeOfDay } from '../../base/clock.js'
-import type { SwitchmasterError } from '../../base/errors.js'
-import { blocks, latestEntryIds } from '../../commands/blocking.js'
-import { specOf } from '../../commands/spec.js'
-import { detach, type Item, type Sendable } from '../../ioredis/command.js'
-import type { Queues } from '../../ioredis/queues.js'
-import { type ServerDescription, serverOf } from '../../server/description.js'
-import type { Fields } from '../../server/info.js'
-import { type ScriptSources, sourceOf } from '../../server/loaded-scripts.js'
-import { membershipOf, transactionOf } from '../../session/transactions.js'
-import type { ReplyTiming } from '../changeover.js'
-import { lostError, ranWhileRefusing, transactionLost, unprovenWrite, withOutcome } from '../errors.js'
-import { decideResends, describe, type InFlight } from '../fate.js'
-import type { Gate } from '../gate.js'
-import { historyOf, isDisposable, mayHaveRun, record, rejectQuietly } from '../history.js'
-import type { DeliveryOptions } from '../options.js'
-import type { Tally } from '../tally.js'
+import { timeOfDay } from '../base/clock.js'
+import type { SwitchmasterError } from '../base/errors.js'
+import { blocks, latestEntryIds } from '../commands/blocking.js'
+import { specOf } from '../commands/spec.js'
+import type { ReplyTiming } from '../delivery/changeover.js'
+import { lostError, ranWhileRefusing, transactionLost, unprovenWrite, withOutcome } from '../delivery/errors.js'
+import { decideResends, describe, type InFlight } from '../delivery/fate.js'
+import { historyOf, isDisposable, mayHaveRun, record, rejectQuietly } from '../delivery/history.js'
+import type { DeliveryOptions } from '../delivery/options.js'
+import { isPublishingScript } from '../delivery/published.js'
+import { causeOf, endsConnection, isRaisedByServer, type Refusal, refusalOf } from '../delivery/refusal.js'
+import { isBlockingRead, type Refused, type Retries, type RetriesParts } from '../delivery/retries.js'
+import { detach, type Item, type Sendable } from '../ioredis/command.js'
+import type { Queues } from '../ioredis/queues.js'
+import { type ServerDescription, serverOf } from '../server/description.js'
+import type { Fields } from '../server/info.js'
+import { type ScriptSources, sourceOf } from '../server/loaded-scripts.js'
+import { membershipOf, transactionOf } from '../session/transactions.js'
 import { askForErrors, mayHaveRefused } from './hidden-refusal.js'
 import { mayWaitForReplicas, type NodeCheck, nodeCheck, replicaRetryMs, scriptsIgnoreReplicas } from './node-check.js'
 import { type Action, hasDoubtfulReplies, planRetry, type Unit } from './plan.js'
-import { isPublishingScript, mayHavePublished } from './published.js'
-import { causeOf, endsConnection, isRaisedByServer, type Refusal, refusalOf } from './refusal.js'
 import { RefusalGuard } from './refusal-guard.js'
 import { SurvivalCheck } from './survival.js'
 import {
@@ -30,40 +29,19 @@ import {
   type Group,
   hasCatchingScript,
   impactOf,
-  isBlockingRead,
   isUnproven,
   keysOfGroup,
-  type Refused,
+  mayHavePublished,
   receiversOf,
   Tail,
 } from './tail.js'
-
-export interface RetriesParts extends DeliveryOptions {
-  readonly tally: Tally
-  readonly gate: Gate
-  /** Writes to the current connection, past the gate. */
-  readonly write: (command: Sendable) => void
-  /** Rejects a command, and reports that to the application. */
-  readonly reject: (command: Sendable, error: SwitchmasterError) => void
-  /** Called when the gate has to look at its input again. */
-  readonly changed: () => void
-  /** Called for each refusal. Returns whether the application allows a retry. */
-  readonly onRefusal: (command: Sendable, refused: Refused) => boolean
-  /** Called before the node is asked on this connection whether it lacks replicas. */
-  readonly onSuspicion: () => void
-  /** Called when a late write cannot be proven to outlast the failover. */
-  readonly onUnproven: () => void
-  /** Puts commands ahead of everything that is held. */
-  readonly requeue: (items: readonly Item[]) => void
-}
 
 /**
  * Retries a refused command together with what was sent behind it, so that no caller sees a result out of order. It
  * withholds those replies, decides on all of them at once, and hands what is retried back to the gate. A write that a
  * master replies to late in its failover is withheld in the same way, until the next master is known to have it.
  */
-export class Retries {
-  /** The last refusal on this connection, if it was for lack of replicas. */
+export class TailRetries implements Retries {
   replicaRefusal: string | undefined
   readonly guard: RefusalGuard
   readonly #parts: RetriesParts
@@ -79,34 +57,28 @@ export class Retries {
     this.#parts = parts
   }
 
-  /** While replies are withheld, no command may be sent. */
   get isCollecting(): boolean {
     return this.#collector !== undefined
   }
 
-  /** Whether later writes have to wait for refused ones. */
   get isUnfinished(): boolean {
     return this.isCollecting || this.#replicaWait !== undefined || this.guard.isHolding
   }
 
-  /** The tail of the current connection. */
   get tail(): Tail | undefined {
     return this.#collector?.tail.isCutOff ? undefined : this.#collector?.tail
   }
 
-  /** Takes an error reply. Returns whether the reply is withheld. */
   errorReply(item: Item, error: Error): boolean {
     return this.#withholds(item, { error }, refusalInError(item.command, error, this.#scripts))
   }
 
-  /** Takes a successful reply of a command that is examined. Returns whether the reply is withheld. */
   valueReply(item: Item, value: unknown, timing: ReplyTiming): boolean {
     const { command } = item
     const isLate = timing === 'late' && acknowledgesWrite(command, value, this.#parts.connector.watch.facts.commands)
     return this.#withholds(item, { value }, refusalInValue(command, value, timing !== 'steady'), isLate)
   }
 
-  /** Tells for each command without a reply whether the refusals so far prove that it was not executed. */
   provesUnexecuted(isReplaced: boolean): (command: Sendable) => boolean {
     const unexecuted = new Set<Sendable>()
     const mayPublish = (command: Sendable) => isPublishingScript(command, sourceOf(command, this.#scripts))
@@ -126,7 +98,6 @@ export class Retries {
     return (command) => unexecuted.has(command) || (unexecuted.size > 0 && isBlockingRead(command))
   }
 
-  /** The connection is lost. Returns whether a tail takes over the commands that are to be sent `again`. */
   lost(again: readonly Item[]): boolean {
     this.replicaRefusal = undefined
     this.guard.lost()
@@ -140,7 +111,6 @@ export class Retries {
     return true
   }
 
-  /** The client has ended, so the late writes wait for no proof. */
   ended(): void {
     this.#collector?.survival.abort()
   }

@@ -2,14 +2,15 @@ import type { Clock } from '../base/clock.js'
 import { reading } from '../base/reading.js'
 import { specOf } from '../commands/spec.js'
 import type { TopologyConnector } from '../connection/connector.js'
-import type { SampledItem } from '../delivery/retry/tail.js'
 import type { Adapter } from '../ioredis/adapter.js'
 import type { Sendable } from '../ioredis/command.js'
-import type { Send, Stage, Status } from '../ioredis/stage.js'
+import type { Send, Status } from '../ioredis/stage.js'
 import { encodeCommand } from '../server/exchange.js'
 import { type MasterRole, parseMasterRole } from '../server/replication.js'
 import { membershipOf } from '../session/transactions.js'
-import { mayChange } from './change.js'
+import { mayChange } from '../writes/change.js'
+import type { OwnSamples } from '../writes/tracker.js'
+import type { SampledItem } from './tail.js'
 
 const ROLE = encodeCommand(['ROLE'])
 
@@ -31,7 +32,7 @@ export interface TrailingRoleParts {
  * The ROLE is not in ioredis' queue, so nothing retries, times or traces it. Its bytes belong to the write of the command
  * before it, and are taken back or dropped with these.
  */
-export class TrailingRole implements Stage {
+export class TrailingRole implements OwnSamples {
   readonly #parts: TrailingRoleParts
   #isPlanned = false
   #hasSubscribed = false
@@ -44,12 +45,10 @@ export class TrailingRole implements Stage {
     this.#parts = parts
   }
 
-  /** Whether a sample is on its way. */
   get isAwaited(): boolean {
     return this.#last !== undefined
   }
 
-  /** Passes a command on, with a ROLE behind it if one is due. Frequent writes usually do without. */
   forward(command: Sendable, stream: unknown, next: Send, isRateHigh: boolean): unknown {
     if (specOf(command).subscription) this.#hasSubscribed = true
     // The last writes before a promotion need their exact offset. A process that is busy in every turn sees that too late.

@@ -1,8 +1,8 @@
-import type { Address } from '../../base/address.js'
-import type { TopologyConnector } from '../../connection/connector.js'
-import type { ServerDescription } from '../../server/description.js'
-import { type Fields, parseInfo } from '../../server/info.js'
-import { connectedReplicas } from '../../server/replication.js'
+import type { Address } from '../base/address.js'
+import type { TopologyConnector } from '../connection/connector.js'
+import type { ServerDescription } from '../server/description.js'
+import { type Fields, parseInfo } from '../server/info.js'
+import { connectedReplicas } from '../server/replication.js'
 import { ATTEMPTS } from './node-check.js'
 
 /**

@@ -1,27 +1,16 @@
-import { blocks } from '../../commands/blocking.js'
-import type { CommandTable } from '../../commands/command-table.js'
-import { type Keys, unionOf } from '../../commands/keys.js'
-import { mayHideRefusal } from '../../commands/scripts.js'
-import { specOf } from '../../commands/spec.js'
-import type { Item, Sendable } from '../../ioredis/command.js'
-import { PendingScripts, type ScriptSources, sourceOf } from '../../server/loaded-scripts.js'
-import { keysUsedBy } from '../../session/ordering.js'
-import { membershipOf, membersOf, type Transaction, transactionOf } from '../../session/transactions.js'
+import { blocks } from '../commands/blocking.js'
+import type { CommandTable } from '../commands/command-table.js'
+import { type Keys, unionOf } from '../commands/keys.js'
+import { mayHideRefusal } from '../commands/scripts.js'
+import { specOf } from '../commands/spec.js'
+import { scriptMayHavePublished } from '../delivery/published.js'
+import type { Refusal } from '../delivery/refusal.js'
+import type { Refused } from '../delivery/retries.js'
+import type { Item, Sendable } from '../ioredis/command.js'
+import { PendingScripts, type ScriptSources, sourceOf } from '../server/loaded-scripts.js'
+import { keysUsedBy } from '../session/ordering.js'
+import { membersOf, type Transaction, transactionOf } from '../session/transactions.js'
 import { IMPACTS, type Impact } from './plan.js'
-import type { Refusal } from './refusal.js'
-
-/** A reply that means, or may mean, that the node has refused the command. */
-export interface Refused {
-  readonly refusal: Refusal
-  readonly cause: Error
-  /** `suspected` until the node's state has confirmed a reply that a master could have given as well. */
-  certainty: 'certain' | 'suspected'
-  /**
-   * It is a message that has reached no subscriber. The node may have been demoted only later, so this proves nothing
-   * about the commands behind it.
-   */
-  readonly isMessage?: true
-}
 
 /** A command in flight. If a ROLE follows it on the wire, it gets the master's offset and number of replicas from that reply. */
 export type SampledItem = Item & { offsetBehind?: number; replicasBehind?: number }
@@ -40,10 +29,6 @@ export interface Group {
   readonly entries: Entry[]
   readonly transaction: Transaction | undefined
 }
-
-/** A node that refuses writes refuses every other blocking command at once. */
-export const isBlockingRead = (command: Sendable): boolean =>
-  specOf(command).name === 'xread' && blocks(command) && !membershipOf(command)
 
 const isFrame = (command: Sendable): boolean => ['multi', 'end'].includes(specOf(command).control ?? '')
 
@@ -180,3 +165,22 @@ export const hasCatchingScript = ({ item, reply }: Entry, scripts: ScriptSources
 
 export const keysOfGroup = (group: Group, scripts: ScriptSources): Keys =>
   unionOf(commandsOf(group).map((command) => keysUsedBy(command, (script) => sourceOf(script, scripts))))
+
+/** Whether a script, or a transaction with one, may have published on a node that was refusing writes. */
+export const mayHavePublished = (
+  { entries, transaction }: Group,
+  refusal: Refusal,
+  scripts: ScriptSources,
+): boolean => {
+  const { item, reply } = entries.at(-1) ?? {}
+  if (!item || !reply) return false
+  const result = 'error' in reply ? reply.error : reply.value
+  if (!transaction) return scriptMayHavePublished(item.command, result, sourceOf(item.command, scripts))
+  // A transaction has run only if EXEC has replied with a list.
+  if (!Array.isArray(result)) return false
+  return transaction.commands.slice(1, -1).some((member, i) => {
+    // A master passes a message on to its replicas, whose subscribers the reply does not count.
+    if (specOf(member).publishes) return refusal === 'not-now' || Number(result[i]) > 0
+    return specOf(member).runsScript && scriptMayHavePublished(member, result[i], sourceOf(member, scripts))
+  })
+}

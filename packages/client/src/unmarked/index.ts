@@ -1,0 +1,2 @@
+export { TailRetries } from './retries.js'
+export { TrailingRole } from './trailing-role.js'
