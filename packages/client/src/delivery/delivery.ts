@@ -23,6 +23,7 @@ import {
 import type { GateInput } from './failover.js'
 import { decideResends, describe } from './fate.js'
 import { Gate } from './gate.js'
+import { HeldLimit } from './held-limit.js'
 import {
   historyOf,
   internalCommand,
@@ -69,6 +70,7 @@ export class Delivery implements Stage {
   readonly gate: Gate
   readonly changeover: Changeover
   readonly tally: Tally
+  readonly limit: HeldLimit
   readonly waits: WaitMonitor
   readonly #options: DeliveryOptions
   readonly #writer: Writer
@@ -87,7 +89,12 @@ export class Delivery implements Stage {
     const tally = new Tally(connector.watch)
     const isCollecting = () => this.#retries.isCollecting
     const reject = this.notSent
-    const unsent = new UnsentCommands({ ...options, gate: () => gate, isCollecting, reject })
+    const limit: HeldLimit = new HeldLimit(options.failover, () => [
+      gate.size,
+      unsent.size,
+      options.policy.heldSize?.(),
+    ])
+    const unsent: UnsentCommands = new UnsentCommands({ ...options, gate: () => gate, limit, isCollecting, reject })
     const writer = new Writer(options, changed, (item) => unsent.queued(item))
     const gate: Gate = new Gate({
       ...options,
@@ -95,7 +102,7 @@ export class Delivery implements Stage {
       send: (command, stream) => this.#write(command, stream, writer.send),
       isCollecting,
       reject,
-      queued: () => unsent.size,
+      limit,
     })
     this.#makeRetries = () =>
       makeRetries({
@@ -121,6 +128,7 @@ export class Delivery implements Stage {
     connector.owner = this.changeover
     this.gate = gate
     this.tally = tally
+    this.limit = limit
     this.#options = options
     this.#writer = writer
     this.#unsent = unsent

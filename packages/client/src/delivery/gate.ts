@@ -11,6 +11,7 @@ import { membershipOf, transactionOf } from '../session/transactions.js'
 import { selectedBy, withSelects } from './databases.js'
 import { fenceTimeout, heldTooMuch, promotionPending, quorumLost } from './errors.js'
 import { decide, type Event, type GateInput, type GateState } from './failover.js'
+import type { HeldLimit, Size } from './held-limit.js'
 import { historyOf, markUnsent, record, stillNeeded, stillWaiting } from './history.js'
 import type { DeliveryOptions, RetryPolicy } from './options.js'
 import { isSuspect } from './suspects.js'
@@ -24,17 +25,8 @@ export interface GateParts extends Pick<DeliveryOptions, 'redis' | 'connector' |
   /** Rejects a command that cannot be sent, or not again. */
   readonly reject: (command: Sendable, why: SwitchmasterError) => void
   readonly tally: Pick<Tally, 'count'>
-  /** The size of ioredis' offline queue, which counts toward the same limits. */
-  readonly queued: () => Size
+  readonly limit: HeldLimit
 }
-
-export interface Size {
-  readonly commands: number
-  readonly bytes: number
-}
-
-/** The limits apply when a command is issued. A command that was accepted is not rejected for its size later. */
-const NO_LIMITS: Limits = { maxHeldCommands: Number.POSITIVE_INFINITY, maxHeldBytes: Number.POSITIVE_INFINITY }
 
 const HEALTH_CHECKS: ReadonlySet<string> = new Set(['ping', 'echo', 'info', 'role'])
 
@@ -103,7 +95,7 @@ export class Gate {
   /** Sends a command, or holds it if the gate is closed. */
   pass(command: Sendable, stream: unknown): unknown {
     const item = { command, stream }
-    return this.#admit(item, this.isClosed && endsClient(item) ? NO_LIMITS : this.#parts.failover)
+    return this.#admit(item, this.isClosed && endsClient(item) ? undefined : this.#parts.limit)
   }
 
   /** Puts commands that were written before ahead of everything that is held, each for its own database. */
@@ -181,10 +173,10 @@ export class Gate {
   }
 
   #readmit(items: readonly HeldItem[]): void {
-    for (const item of items) item.context(() => this.#admit(item, NO_LIMITS))
+    for (const item of items) item.context(() => this.#admit(item, undefined))
   }
 
-  #admit(item: Item & Partial<HeldItem>, limits: Limits): unknown {
+  #admit(item: Item & Partial<HeldItem>, limit: HeldLimit | undefined): unknown {
     const { redis, send, reject, tally, connector, clock } = this.#parts
     const { command, stream } = item
     if (!this.isClosed) return send(command, stream)
@@ -195,18 +187,13 @@ export class Gate {
       return command.promise
     }
     const held = { command, stream, context: item.context ?? currentContext(), since: item.since ?? clock.now() }
-    const { commands, bytes } = this.#held
-    const queued = this.#parts.queued()
-    const room = {
-      maxHeldCommands: limits.maxHeldCommands - queued.commands,
-      maxHeldBytes: limits.maxHeldBytes - queued.bytes,
-    }
+    const fits = limit?.allows(1, sizeOf(command)) ?? true
     // A full buffer waives the lease instead of rejecting, unless the writes are durable.
-    if (this.#state.type === 'unleased' && this.#mayWaive(command) && !this.#held.fits(sizeOf(command), room))
-      connector.watch.lease.waive()
+    if (this.#state.type === 'unleased' && this.#mayWaive(command) && !fits) connector.watch.lease.waive()
     if (!this.isClosed) return send(command, stream)
-    const overflow = this.#held.add(held, room, kind)
-    const error = overflow.length > 0 ? heldTooMuch(commands + queued.commands, bytes + queued.bytes) : undefined
+    const { total } = this.#parts.limit
+    const overflow = this.#held.add(held, fits, kind)
+    const error = overflow.length > 0 ? heldTooMuch(total.commands, total.bytes) : undefined
     if (error) for (const rejected of overflow) reject(rejected, error)
     if (command.isSettled) return command.promise
     markUnsent(command, stream)
@@ -345,11 +332,6 @@ export interface HeldItem extends Item {
   readonly since?: number
 }
 
-interface Limits {
-  readonly maxHeldCommands: number
-  readonly maxHeldBytes: number
-}
-
 export const bytesOf = (items: readonly Item[]): number => items.reduce((sum, { command }) => sum + sizeOf(command), 0)
 
 const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null
@@ -384,22 +366,17 @@ export class Held {
     return first !== undefined && (membershipOf(first.command)?.position ?? 0) > 0
   }
 
-  fits(size: number, { maxHeldCommands, maxHeldBytes }: Limits): boolean {
-    return this.#items.length < maxHeldCommands && this.#bytes + size <= maxHeldBytes
-  }
-
   /** Appends a command, and returns the commands for which there is no room. */
-  add(item: HeldItem, limits: Limits, kind: CommandKind): readonly Sendable[] {
+  add(item: HeldItem, fits: boolean, kind: CommandKind): readonly Sendable[] {
     const { command, stream } = item
     if (isObject(stream) && this.#overflowed.has(stream)) return [command]
-    const size = sizeOf(command)
-    if (!this.fits(size, limits)) {
+    if (!fits) {
       if (!isObject(stream)) return [command]
       this.#overflowed.add(stream)
       return [...this.#removePipeline(stream), command]
     }
     this.#items.push(item)
-    this.#bytes += size
+    this.#bytes += sizeOf(command)
     this.#barrier.add(command, kind === 'write' && !changesMeaning(specOf(command)))
     return []
   }

@@ -7,6 +7,7 @@ import type { Adapter } from '../ioredis/adapter.js'
 import type { Item, Sendable } from '../ioredis/command.js'
 import type { Failover, Resend } from '../options/types.js'
 import type { Session } from '../session/session.js'
+import type { Size } from './held-limit.js'
 
 /**
  * What is known of a command that was in flight when its connection was lost. A `tracked` one may be sent again,
@@ -44,6 +45,8 @@ export interface RetryPolicy {
   sweep?(): void
   /** Whether a message is unanswered that the policy would have to reject if the connection were dropped now. */
   awaitsMessage?(): boolean
+  /** How much of what such a policy has taken over counts toward the limit on held commands. */
+  heldSize?(): Size | undefined
   /** What keeps the commands waiting that such a policy has taken over. */
   waitFacts?(): PolicyWaitFacts | undefined
 }

@@ -4,15 +4,17 @@ import { type Item, releaseValues, type Sendable, sizeOf } from '../ioredis/comm
 import { definedScriptOf } from '../ioredis/scripts.js'
 import { transactionOf } from '../session/transactions.js'
 import { heldTooMuch } from './errors.js'
-import { bytesOf, changesMeaning, type Gate, type Size } from './gate.js'
+import { bytesOf, changesMeaning, type Gate } from './gate.js'
+import type { HeldLimit, Size } from './held-limit.js'
 import { historyOf, stillNeeded } from './history.js'
 import type { DeliveryOptions } from './options.js'
 
 /** A sweep looks at every waiting command, so the timeouts of this period share one. */
 const SWEEP_MS = 250
 
-export interface UnsentParts extends Pick<DeliveryOptions, 'redis' | 'connector' | 'policy' | 'failover' | 'clock'> {
-  readonly gate: () => Pick<Gate, 'size' | 'sweep'>
+export interface UnsentParts extends Pick<DeliveryOptions, 'redis' | 'connector' | 'policy' | 'clock'> {
+  readonly gate: () => Pick<Gate, 'sweep'>
+  readonly limit: HeldLimit
   /** Whether replies are being withheld, which refers to the commands in flight. */
   readonly isCollecting: () => boolean
   readonly reject: (command: Sendable, why: ReturnType<typeof heldTooMuch>) => void
@@ -82,24 +84,22 @@ export class UnsentCommands {
   /** ioredis has just appended this command to its offline queue. It is rejected if there is no room for it. */
   queued({ command, stream }: Item): void {
     if (!this.#hasConnected) return
-    const { redis, gate, failover, reject } = this.#parts
+    const { redis, limit, reject } = this.#parts
     const { commands, bytes } = this.#queued
     this.#queued = { commands: commands + 1, bytes: bytes + sizeOf(command) }
-    const [queued, held] = [this.size, gate().size]
-    const total = { commands: queued.commands + held.commands, bytes: queued.bytes + held.bytes }
-    const isOver = total.commands > failover.maxHeldCommands || total.bytes > failover.maxHeldBytes
-    if (!isOver && !this.#overflowed.has(stream as object)) return
+    if (limit.allows() && !this.#overflowed.has(stream as object)) return
     // A command that was accepted earlier is not rejected for its size later.
     const { wasHeld, isRetry } = historyOf(command)
     if (wasHeld || isRetry || command.isOwn) return
     // Later commands would have another meaning without a single MULTI, WATCH, SELECT or QUIT.
     if (stream === undefined && changesMeaning(specOf(command))) return
     if (stream) this.#overflowed.add(stream)
+    const queued = this.size
     const removed = redis.queues.takeLastQueued()
     redis.database = removed[0]?.select ?? redis.database
-    const freed = bytesOf(removed)
-    this.#queued = { commands: queued.commands - removed.length, bytes: queued.bytes - freed }
-    const error = heldTooMuch(total.commands - removed.length, total.bytes - freed)
+    this.#queued = { commands: queued.commands - removed.length, bytes: queued.bytes - bytesOf(removed) }
+    const { total } = limit
+    const error = heldTooMuch(total.commands, total.bytes)
     for (const item of removed) reject(item.command, error)
   }
 

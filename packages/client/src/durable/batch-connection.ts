@@ -6,6 +6,7 @@ import { effectOf, showsData } from '../commands/effects.js'
 import { mayReturnMuch } from '../commands/reply-size.js'
 import { specOf } from '../commands/spec.js'
 import { heldTooMuch, promotionPending, withOutcome } from '../delivery/errors.js'
+import type { Size } from '../delivery/held-limit.js'
 import type { PolicyWaitFacts } from '../delivery/options.js'
 import { endsConnection } from '../delivery/refusal.js'
 import { isSuspect } from '../delivery/suspects.js'
@@ -141,6 +142,10 @@ export class BatchConnection {
       shortage: rounds.shortage,
       isConfirming: rounds.owed > 0 && (backlog.first?.hasReply || wire.owed <= rounds.owed),
     }
+  }
+
+  get heldSize(): Size | undefined {
+    return this.#stall
   }
 
   get lacksMarker(): boolean {
@@ -405,7 +410,7 @@ export class BatchConnection {
    * waiting write. Otherwise every command keeps its place.
    */
   #overtake(): void {
-    const { redis, session, connector, clock, obstacles, backlog, wire, recorder, rounds } = this.#parts
+    const { redis, session, delivery, clock, obstacles, backlog, wire, recorder, rounds } = this.#parts
     const { since: stalledSince, behindSince } = obstacles
     const limitedSince = stalledSince ?? behindSince
     const isSlow = limitedSince === undefined && backlog.hasReadBehindFirst && rounds.isSlow
@@ -433,9 +438,10 @@ export class BatchConnection {
       this.#stall = new Stall(backlog, terms, now, servesReads ? mayPass : undefined, sourceOf)
     const stall = this.#stall
     if (!stall || !isValid()) return
-    const { excess, leaving } = stall.examine(connector.access.settings.failover, session.isWatchedOnServer)
+    const { excess, leaving } = stall.examine(delivery.limit, session.isWatchedOnServer)
     if (excess.length > 0) {
-      const error = isStalled ? heldTooMuch(stall.commands, stall.bytes) : fallenBehind(now - since)
+      const { total } = delivery.limit
+      const error = isStalled ? heldTooMuch(total.commands, total.bytes) : fallenBehind(now - since)
       for (const entry of excess) if (!entry.hasReply) this.#sender.reject(entry, error)
     }
     for (const entry of leaving) entry.setReply(REJECTED)

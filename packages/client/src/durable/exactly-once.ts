@@ -8,6 +8,7 @@ import { specOf } from '../commands/spec.js'
 import { flushAtExit, flushIfExiting } from '../connection/flush-at-exit.js'
 import type { Delivery } from '../delivery/delivery.js'
 import { saidOf } from '../delivery/fate.js'
+import type { Size } from '../delivery/held-limit.js'
 import { isDisposable, mayHaveRun } from '../delivery/history.js'
 import type { PolicyWaitFacts, RetryPolicy, Tracking } from '../delivery/options.js'
 import { ProtectionState } from '../delivery/protection.js'
@@ -359,6 +360,10 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
   unconfirmedError(reply: Promise<unknown>, timeoutMs: number): Error | undefined {
     const entry = this.#connection?.backlog.find(reply)
     return entry && this.#connection?.unconfirmedError(entry, timeoutMs)
+  }
+
+  heldSize(): Size | undefined {
+    return this.#connection?.heldSize
   }
 
   waitFacts(): PolicyWaitFacts | undefined {

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import { specOf } from '../commands/spec.js'
+import type { HeldLimit } from '../delivery/held-limit.js'
 import type { Sendable } from '../ioredis/command.js'
-import type { Failover } from '../options/types.js'
 import { ReadBarrier, type SourceLookup } from '../session/ordering.js'
 import { transactionOf } from '../session/transactions.js'
 import type { Backlog } from './backlog.js'
@@ -100,7 +100,7 @@ export class Stall {
    * Looks at the new entries. It returns those that have been given up, and the `excess` for which there is no room. While
    * `isWatching`, no transaction leaves, because the session would take its EXEC for the end of that WATCH.
    */
-  examine({ maxHeldCommands, maxHeldBytes }: Failover, isWatching: boolean): { excess: Entry[]; leaving: Entry[] } {
+  examine(limit: HeldLimit, isWatching: boolean): { excess: Entry[]; leaving: Entry[] } {
     const [excess, leaving]: [Entry[], Entry[]] = [[], []]
     const isHeld = ({ isWaiting, since, position, command }: Entry): boolean =>
       isWaiting && since >= this.#terms.since && position === 0 && !command.isOwn && !command.isSettled
@@ -109,12 +109,11 @@ export class Stall {
     for (const { command } of entries) this.#repeats.set(command, this.#repeats.has(command))
     for (const unit of unitsOf(entries)) {
       const waiting = unit.filter((entry) => isHeld(entry) && !this.#isIndependent(entry))
-      const bytes = waiting.reduce((sum, { data }) => sum + data.length, this.bytes)
-      const isOver = this.commands + waiting.length > maxHeldCommands || bytes > maxHeldBytes
-      const isRejected = isOver && waiting.length > 0 && this.#terms.hasLimits
+      const bytes = waiting.reduce((sum, { data }) => sum + data.length, 0)
+      const isRejected = waiting.length > 0 && this.#terms.hasLimits && !limit.allows(waiting.length, bytes)
       if (!isRejected) {
         this.commands += waiting.length
-        this.bytes = bytes
+        this.bytes += bytes
       }
       const isAbandoned = (isRejected || unit.at(-1)?.command.isSettled) && !isWatching && isUnsentTransaction(unit)
       for (const entry of unit) {

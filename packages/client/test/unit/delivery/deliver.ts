@@ -4,7 +4,7 @@ import type { Clock } from '../../../src/base/clock.js'
 import type { TopologyConnector } from '../../../src/connection/connector.js'
 import { SecretsKeeper } from '../../../src/credentials/secrets-keeper.js'
 import { Delivery } from '../../../src/delivery/delivery.js'
-import { UNTRACKED } from '../../../src/delivery/options.js'
+import { type RetryPolicy, UNTRACKED } from '../../../src/delivery/options.js'
 import type { Sendable } from '../../../src/ioredis/command.js'
 import { FAILOVER } from '../../../src/options/defaults.js'
 import type { Failover, Resend } from '../../../src/options/types.js'
@@ -87,6 +87,7 @@ interface Settings {
   readonly clock?: Clock
   readonly failover?: Partial<Failover>
   readonly resend?: Resend
+  readonly policy?: Partial<RetryPolicy>
   readonly unreadMs?: number
   readonly reading?: { isRecent: boolean; whenRecent(done: () => void): void }
   /** Another client of the same process. */
@@ -100,6 +101,7 @@ export const deliver = ({
   clock = new ManualClock(),
   failover = {},
   resend = 'safe',
+  policy,
   unreadMs = 0,
   reading = { isRecent: true, whenRecent: (done) => done() },
   beside,
@@ -115,7 +117,7 @@ export const deliver = ({
       redis: adapter,
       session,
       connector: connector as unknown as TopologyConnector,
-      policy: UNTRACKED,
+      policy: { ...UNTRACKED, ...policy },
       failover: FAILOVER.resolve(failover),
       resend,
       clock,

@@ -3,6 +3,7 @@ import type { TopologyConnector } from '../../../src/connection/connector.js'
 import { notSentAgain } from '../../../src/delivery/errors.js'
 import type { GateInput } from '../../../src/delivery/failover.js'
 import { Gate } from '../../../src/delivery/gate.js'
+import { HeldLimit } from '../../../src/delivery/held-limit.js'
 import { mayHaveRun } from '../../../src/delivery/history.js'
 import { UNTRACKED } from '../../../src/delivery/options.js'
 import type { Sendable } from '../../../src/ioredis/command.js'
@@ -38,8 +39,9 @@ export class Place {
 
   constructor(policy: Partial<Failover> = {}) {
     const { adapter } = this.redis
+    const failover = FAILOVER.resolve(policy)
     const gate = new Gate({
-      queued: () => ({ commands: 0, bytes: 0 }),
+      limit: new HeldLimit(failover, () => [gate.size]),
       redis: adapter,
       connector: {
         watch: { facts: { commands: table, scripts: new LoadedScripts() }, lease: { held: () => {} } },
@@ -53,7 +55,7 @@ export class Place {
         return result
       },
       isCollecting: () => false,
-      failover: FAILOVER.resolve(policy),
+      failover,
       clock: this.clock,
       reject: (sendable, why) => sendable.reject(mayHaveRun(sendable) ? notSentAgain(sendable.name, why) : why),
       tally: { count: (_, sendable) => this.waited.push(lineOf(sendable)) },

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { TopologyConnector } from '../../../src/connection/connector.js'
 import { notSentAgain } from '../../../src/delivery/errors.js'
 import { Gate } from '../../../src/delivery/gate.js'
+import { HeldLimit } from '../../../src/delivery/held-limit.js'
 import { mayHaveRun, record } from '../../../src/delivery/history.js'
 import { UNTRACKED } from '../../../src/delivery/options.js'
 import { FAILOVER } from '../../../src/options/defaults.js'
@@ -13,14 +14,15 @@ import { CALM } from './place.js'
 /** A gate that refuses writes, because less than a majority of the sentinels is heard. */
 const refusing = () => {
   const clock = new VirtualTime()
+  const failover = FAILOVER.resolve({ isolation: 'fence' })
   const gate = new Gate({
-    queued: () => ({ commands: 0, bytes: 0 }),
+    limit: new HeldLimit(failover, () => [gate.size]),
     redis: new FakeRedis().adapter,
     connector: { watch: { facts: { commands: table }, lease: { held: () => {} } } } as TopologyConnector,
     policy: UNTRACKED,
     send: () => {},
     isCollecting: () => false,
-    failover: FAILOVER.resolve({ isolation: 'fence' }),
+    failover,
     clock,
     reject: (command, why) => command.reject(mayHaveRun(command) ? notSentAgain(command.name, why) : why),
     tally: { count: () => {} },
