@@ -41,6 +41,7 @@ export const createPool = (...args: PoolArguments): Pool => {
     const client = template.duplicate({ lazyConnect: true }) as Redis as PooledRedis
     const { loss } = insidesOf(client)
     if (loss) loss.group = group
+    client.on('protection-changed', (event) => tellListeners(() => pool.emit('protection-changed', event)))
     client.on('pop-uncertain', (event) => tellListeners(() => pool.emit('pop-uncertain', event)))
     return client.on('writes-lost', (event: WritesLostEvent) => tellListeners(() => pool.emit('writes-lost', event)))
   }

@@ -1,3 +1,4 @@
+import type { ProtectionChangedEvent } from '../delivery/protection.js'
 import type { PopUncertainEvent } from '../durable/uncertain-pop.js'
 import type { WritesLostEvent } from '../loss/report.js'
 
@@ -17,6 +18,8 @@ export interface PoolEvents {
   error: (error: unknown) => void
   /** A new master lacks, or may lack, acknowledged writes of one of the pool's connections. */
   'writes-lost': (event: WritesLostEvent) => void
+  /** The protection of writes has changed on one of the pool's connections. */
+  'protection-changed': (event: ProtectionChangedEvent) => void
   /** A pop on one of the pool's connections may have taken an element that no caller received. */
   'pop-uncertain': (event: PopUncertainEvent) => void
 }

@@ -1,4 +1,4 @@
-import { type Options, Redis } from '@switchmaster/client'
+import { createPool, type Options, Redis } from '@switchmaster/client'
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
 import { startLocal } from '../../../../e2e/src/index.js'
 import { errorsOf, failOver, optionsFor } from '../support.js'
@@ -45,6 +45,14 @@ it.each([
   await stage.cluster.pause(stage.cluster.replicas[0])
   expect([await redis.incr('n'), await redis.incr('n')]).toEqual([1, 2])
   expect([redis.stats().protection, (await stage.markers()).length]).toEqual([protection, markers])
+})
+
+it('a pool emits the reduced protection of one of its connections', async () => {
+  const { username, password } = (await userWith(OWN_KEYS)).options
+  await using pool = createPool(stage.options({ ...DEFAULT_MODE, username, password }))
+  const changed = new Promise((resolve) => pool.once('protection-changed', resolve))
+  await pool.use((redis) => redis.incr('app:n'))
+  expect(await changed).toMatchObject(UNMARKED)
 })
 
 it('a user who only reads or publishes is denied nothing again and again, and has nothing to report', async () => {
