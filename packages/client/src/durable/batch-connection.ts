@@ -476,7 +476,8 @@ export class BatchConnection {
     const hasRoom = (): boolean => wire.owed < MAX_OWED && (this.#phase === 'finishing' || !wire.isCongested)
     while (backlog.cursor && hasRoom() && !this.#isOccupied && this.#step(backlog.cursor)) {
       wire.addFollowUps()
-      if (wire.isFull) wire.flush()
+      // The last batch leaves together with its round, which saves both sides a system call.
+      if (wire.isFull && backlog.cursor) wire.flush()
     }
   }
 
