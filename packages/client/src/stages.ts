@@ -192,10 +192,8 @@ const failoverStages = (
     return true
   }
   const silence = new SilenceGuard({ redis, connector, timing, clock, ping })
-  const hasCache = origin.resolved.cache !== undefined
   const retriesPops = redis.options.maxRetriesPerRequest === null || Reflect.get(client, EXPECTS_RETRIES) === true
-  const once =
-    options && new ExactlyOnce({ ...shared, options, resend, hasCache, retriesPops, delivery: () => delivery })
+  const once = options && new ExactlyOnce({ ...shared, options, resend, retriesPops, delivery: () => delivery })
   const waitedMs: SilenceGuard['waitedMs'] = (command) => silence.waitedMs(command)
   const subscriber = new Subscriber({ ...shared, idleMs, gate: () => delivery.gate })
   const policy = once ?? UNTRACKED

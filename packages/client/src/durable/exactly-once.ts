@@ -54,7 +54,7 @@ const mayResend = (command: Sendable, table: CommandTable): boolean => {
 }
 
 export interface ExactlyOnceParts
-  extends Pick<ClientParts, 'redis' | 'session' | 'connector' | 'clock' | 'hasCache' | 'retriesPops'> {
+  extends Pick<ClientParts, 'redis' | 'session' | 'connector' | 'clock' | 'retriesPops'> {
   /** Delivery is made later, with this as its policy. */
   readonly delivery: () => Delivery
   readonly options: ResolvedOnce

@@ -6,7 +6,7 @@ import { specOf } from '../commands/spec.js'
 import type { TopologyConnector } from '../connection/connector.js'
 import { causeOf, refusalOf } from '../delivery/refusal.js'
 import type { Adapter } from '../ioredis/adapter.js'
-import type { Sendable } from '../ioredis/command.js'
+import { type Sendable, servesCache } from '../ioredis/command.js'
 import { definedScriptOf } from '../ioredis/scripts.js'
 import { type Abilities, abilitiesOf, serverOf } from '../server/description.js'
 import { encodeWord } from '../server/exchange.js'
@@ -62,8 +62,6 @@ export interface RecorderParts {
   readonly redis: Adapter
   readonly connector: TopologyConnector
   readonly marker: Marker
-  /** Whether the client has a cache, whose reads the server must track. */
-  readonly hasCache: boolean
 }
 
 /** One call of a script: a run of commands, or calls of one script of the application. */
@@ -149,8 +147,6 @@ export class Recorder {
   readonly #wire: Wire
   readonly #backlog: Backlog
   readonly #isStrict: boolean
-  /** Whether a read may run in a script. An old server would not tell the cache when its key changes. */
-  readonly #mayRunReads: boolean
   /** Whether the user may call INFO, by which a script finds out whether it has written. */
   readonly #mayCountChanges: boolean
   /** The scripts that the server has in its cache, as far as this connection knows. */
@@ -166,7 +162,7 @@ export class Recorder {
   /** The sequence number of the last command whose reply depends on the server's script cache. */
   #lastByHash = 0
 
-  constructor({ redis, connector, marker, hasCache }: RecorderParts, wire: Wire, backlog: Backlog) {
+  constructor({ redis, connector, marker }: RecorderParts, wire: Wire, backlog: Backlog) {
     const server = serverOf(redis.socket)
     const abilities = server?.abilities ?? abilitiesOf(undefined)
     this.#redis = redis
@@ -177,7 +173,6 @@ export class Recorder {
     this.#wire = wire
     this.abilities = abilities
     this.#isStrict = abilities.hasStrictScripts
-    this.#mayRunReads = !hasCache || abilities.tracksReadsOfScripts
     this.#mayCountChanges = server?.replication !== undefined
     this.mayStandIn = this.#isStrict
   }
@@ -292,7 +287,9 @@ export class Recorder {
       const mayWrap = !isReadOnly || (this.#isStrict && callsOnlyReads(script, this.#facts.commands))
       return script.isLua && mayWrap && hasValidKeys(command)
     }
-    if (data.length > MAX_COMMAND_BYTES || (kind === 'read' && !this.#mayRunReads)) return false
+    if (data.length > MAX_COMMAND_BYTES) return false
+    // An old server would not tell the cache when a key changes that a script has read.
+    if (kind === 'read' && !this.abilities.tracksReadsOfScripts && servesCache(command)) return false
     // No script could tell beforehand how much this returns.
     if (kind === 'read' && specOf(call).listsKeys && mayReturnMuch(call)) return false
     // It may have to be repeated before the writes behind it.

@@ -470,6 +470,9 @@ export const detach = ({ command, select }: Item): Item => {
 /** Whether a command may be resolved with text in place of Buffers. */
 export const wantsText = (command: Sendable): boolean => inside(command).wantsText === true
 
+/** Whether the cache keeps the reply of a command, or has sent it for itself. */
+export const servesCache = (command: Sendable): boolean => Boolean(inside(command).fill || command.isQuery)
+
 /** How ioredis decodes the strings of a command's reply; nothing if it returns Buffers. */
 export const encodingOf = (command: Sendable): string | null | undefined => inside(command).replyEncoding
 

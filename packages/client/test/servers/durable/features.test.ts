@@ -18,6 +18,13 @@ const INCREMENT = "return redis.call('INCR', KEYS[1])"
 const scripts = { bump: { lua: INCREMENT, numberOfKeys: 1 } }
 const bump = (redis: Redis, key = 'n'): Promise<unknown> => Reflect.get(redis, 'bump').call(redis, key)
 
+it('a read that bypasses the cache keeps its reply, although a later write overwrites its key', async () => {
+  const redis = await stage.client({ cache: true })
+  await redis.set('k', 'old')
+  const issue = () => Promise.all([result(redis.from('master').get('k')), result(redis.set('k', 'new'))])
+  expect(await stage.loseReplies(issue)).toEqual(['old', 'OK'])
+})
+
 it('a client with a cache gets the reply to each of its commands', async () => {
   const redis = await stage.client({ cache: true })
   await redis.mset('a', 'A', 'b', 'B')
