@@ -49,8 +49,7 @@ export const judge = (recording: Recording): ScheduleVerdict => {
     ...durable?.rules,
     losses: cluster ? [...(wasSlow ? [] : outside), ...dropped] : [],
     falseSuccesses: falseSuccesses(recording, missing),
-    // Loss reports need INFO.
-    unreported: cluster && cluster.denies !== 'info-and-role' ? unreported(recording, missing) : [],
+    unreported: cluster ? unreported(recording, missing) : [],
     overstated: overstated(recording),
     inexact: inexact(recording),
     wrongClaims: wrongClaims(recording),

@@ -45,6 +45,12 @@ const isUnmarkedPop = ({ run }: Recording, { traffic }: Call): boolean =>
 const hasStalledTwice = (recording: Recording, call: Rejected): boolean =>
   call.traffic === 'eval' && call.settled.message.includes('stopped replying') && replacedDuring(recording, call) >= 2
 
+/** The method `durable()` waits by itself for a write that went on without a replica, so no marker repeats that after a failover. */
+const hasOutlivedWaiver = (recording: Recording, call: Rejected): boolean =>
+  call.settled.code === 'DURABILITY_NOT_REACHED' &&
+  replacedDuring(recording, call) > 0 &&
+  wasReducedAt(recording, call.settled.at)
+
 /** A failover that may lose writes can also lose a new process's marker or consumer group. */
 const followsFromLoss = ({ settled }: Rejected): boolean => /marker key is missing|^NOGROUP /.test(settled.message)
 
@@ -60,6 +66,7 @@ const givenUp = (recording: Recording, rejected: readonly Rejected[], { timeoutM
     const isExplained =
       recording.run.cluster?.denies === 'marker' ||
       isInterruptedWait(recording, call) ||
+      hasOutlivedWaiver(recording, call) ||
       hasStalledTwice(recording, call)
     if (hasWaited ? recovered > limit : isExplained) return []
     const what = settled.outcome === 'unknown' ? 'uncertain' : 'timed out'

@@ -12,6 +12,8 @@ const showsData = ({ traffic, value, settled }: Acknowledged): boolean =>
 /** Once a promotion has had the time to become known, the old master answers no new read or write, until it is promoted again. */
 export const replacedMaster: Rule = (recording) => {
   if (recording.run.client.failover.isolation === 'serve') return []
+  // Only INFO tells a master whose replicas have left it from one whose sentinels are down.
+  const checksReads = recording.run.cluster?.denies !== 'info-and-role'
   const failovers = failoversIn(recording)
   const raised = recording.evidence.filter((line) => line.kind === 'played').filter(({ type }) => type === 'raise')
   return failovers.flatMap(({ master, selectedAt, promoted, adoptedAt }) => {
@@ -25,7 +27,7 @@ export const replacedMaster: Rule = (recording) => {
     return recording.calls
       .filter(isAcknowledged)
       .filter(showsData)
-      .filter((call) => !isLastPop(recording, call))
+      .filter((call) => !isLastPop(recording, call) && (checksReads || call.traffic !== 'read'))
       .filter(({ issuedAt, settled }) => issuedAt > from && settled.at < until)
       .filter(({ settled }) => nodeAt(recording, settled.server) === master)
       .map(

@@ -23,6 +23,8 @@ export const lossReportsIn = ({ reports }: Recording): readonly LossReport[] =>
 
 /** Rule 1, first half: a report lists each missing write, covers its time, and counts it toward `atMost`. */
 export const unreported = (recording: Recording, missing: readonly Acknowledged[]): readonly string[] => {
+  // Loss reports need INFO.
+  if (recording.run.cluster?.denies === 'info-and-role') return []
   const reports = lossReportsIn(recording).map(({ since, until, atMost, commands }) => ({
     since,
     until,
