@@ -10,7 +10,7 @@ import type { Item, Sendable } from '../ioredis/command.js'
 import { aroundResult } from '../ioredis/results.js'
 import type { GateInput } from './failover.js'
 import type { Gate } from './gate.js'
-import type { DeliveryOptions } from './options.js'
+import type { DeliveryOptions, Departure } from './options.js'
 
 /**
  * How long the replies of a master that still responds are awaited before its connection is closed. A master that a
@@ -45,16 +45,6 @@ export const MOST_PROMPT_COMMANDS = 1000
 
 /** When a reply arrives: outside of a failover, certainly before its promotion, or perhaps after it. */
 export type ReplyTiming = 'steady' | 'prompt' | 'late'
-
-/** How a connection has ended. */
-export interface Departure {
-  /** The client was leaving it, or knew that a failover was under way. */
-  readonly isPlanned: boolean
-  /** Another node had become the master. */
-  readonly isReplaced: boolean
-  /** The replaced master has closed it in an orderly way without another reply: it had executed nothing more. */
-  readonly isRestUnexecuted: boolean
-}
 
 export interface ChangeoverParts
   extends Pick<

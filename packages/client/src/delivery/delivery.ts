@@ -10,7 +10,7 @@ import { unsentCommands } from '../ioredis/queues.js'
 import { onSettled } from '../ioredis/results.js'
 import type { Deliver, Input, Send, Stage, Status, TimeoutReport } from '../ioredis/stage.js'
 import { type Transaction, transactionOf, watchOf } from '../session/transactions.js'
-import { Changeover, type Departure, MOST_PROMPT_COMMANDS } from './changeover.js'
+import { Changeover, MOST_PROMPT_COMMANDS } from './changeover.js'
 import {
   endsConnections,
   expiryUncertain,
@@ -36,7 +36,7 @@ import {
   stillWaiting,
   unsentOf,
 } from './history.js'
-import type { DeliveryOptions, Tracking } from './options.js'
+import type { DeliveryOptions, Departure, Tracking } from './options.js'
 import { Outage } from './outage.js'
 import { describeRefusal } from './refusal.js'
 import { isBlockingRead, NO_RETRIES, type Refused, type Retries, type RetriesParts, showsRefusal } from './retries.js'
@@ -428,7 +428,7 @@ export class Delivery implements Stage {
     this.#outage.lost(first !== undefined && !blocks(first.command))
     const departure = this.changeover.lost()
     if (this.#hasStalled(departure)) this.#noteStalled()
-    const trackingOf = policy.lost(departure.isRestUnexecuted)
+    const trackingOf = policy.lost(departure)
     this.#writer.scripts.reset()
     if (redis.status === 'connect' && redis.handshake) this.#lostHandshake(redis.handshake)
     if (redis.status === 'ready') {

@@ -11,9 +11,19 @@ import type { Size } from './held-limit.js'
 
 /**
  * What is known of a command that was in flight when its connection was lost. A `tracked` one may be sent again,
- * because the policy can find out whether it was executed.
+ * because the policy can find out whether it was executed. An `executed` one is untracked, and the policy has withheld its reply.
  */
-export type Tracking = 'unsent' | 'tracked' | 'untracked'
+export type Tracking = 'unsent' | 'tracked' | 'untracked' | 'executed'
+
+/** How a connection has ended. */
+export interface Departure {
+  /** The client was leaving it, or knew that a failover was under way. */
+  readonly isPlanned: boolean
+  /** Another node had become the master. */
+  readonly isReplaced: boolean
+  /** The replaced master has closed it in an orderly way without another reply: it had executed nothing more. */
+  readonly isRestUnexecuted: boolean
+}
 
 export type PolicyWaitFacts = Pick<WaitFacts, 'hold' | 'refusal' | 'shortage' | 'isConfirming'>
 
@@ -29,8 +39,7 @@ export interface RetryPolicy {
   readonly leaseLimit?: { readonly ms: number; error(): SwitchmasterError } | undefined
   /** A connection is ready, and nothing has been sent on it since the handshake. */
   connected(): void
-  /** `isRestUnexecuted` means that the server has executed no command to which it has not replied. */
-  lost(isRestUnexecuted: boolean): (command: Sendable) => Tracking
+  lost(departure: Departure): (command: Sendable) => Tracking
   /** The commands in flight to which the server has replied, and whose replies are being withheld. */
   answered?(): readonly Sendable[]
   /** The client has ended, and the commands that still wait are about to be rejected. */

@@ -2,12 +2,12 @@ import { nextTick } from '../base/clock.js'
 import { reading } from '../base/reading.js'
 import { blocks } from '../commands/blocking.js'
 import { changesData } from '../commands/command-table.js'
-import { effectOf, showsData } from '../commands/effects.js'
+import { effectOf, hasData, showsData } from '../commands/effects.js'
 import { mayReturnMuch } from '../commands/reply-size.js'
 import { specOf } from '../commands/spec.js'
-import { heldTooMuch, promotionPending, withOutcome } from '../delivery/errors.js'
+import { heldTooMuch, promotionPending, unprovenWrite, withOutcome } from '../delivery/errors.js'
 import type { Size } from '../delivery/held-limit.js'
-import type { PolicyWaitFacts } from '../delivery/options.js'
+import type { Departure, PolicyWaitFacts } from '../delivery/options.js'
 import { endsConnection } from '../delivery/refusal.js'
 import { isSuspect } from '../delivery/suspects.js'
 import { connectionClosed } from '../ioredis/adapter.js'
@@ -30,14 +30,14 @@ import { OK, QUEUED } from './marker.js'
 import { userAfter } from './names.js'
 import { Obstacles, RETRY_MS } from './obstacles.js'
 import type { ClientParts, ConnectionParts } from './parts.js'
-import { ReadCheck, showsMastersData } from './read-check.js'
+import { ReadCheck } from './read-check.js'
 import { Recorder } from './recorder.js'
 import { Rounds } from './rounds.js'
 import { membersFrom, Sender } from './sender.js'
 import { Stall } from './stall.js'
 import { SuspectCheck } from './suspect-check.js'
 import { isMulti, Transactions } from './transactions.js'
-import { reportUnclaimed } from './uncertain-pop.js'
+import { reportPop, reportUnclaimed } from './uncertain-pop.js'
 import { MAX_STALL_MS, WaiverCheck } from './waiver.js'
 import { Wire } from './wire.js'
 
@@ -217,17 +217,24 @@ export class BatchConnection {
     else this.#advance()
   }
 
-  /** The connection is lost. This delivers the unconfirmed replies that no later connection could confirm or recover. */
-  releaseReplies(hasClientEnded: boolean): void {
-    const { rounds, delivery, backlog } = this.#parts
-    const unconfirmed = [...backlog].filter(({ state, ticket }) => state === 'replied' && ticket > rounds.released)
-    const isReplaced = delivery.changeover.replyTiming === 'late' || this.#isLeaving
-    if (hasClientEnded && this.#waiver && !isReplaced && unconfirmed.length > 0) {
+  /** The connection is lost. This settles the unconfirmed replies that no later connection could confirm or recover. */
+  releaseReplies({ isPlanned, isReplaced }: Departure, hasClientEnded: boolean): void {
+    const { rounds, backlog, obstacles } = this.#parts
+    const isUnconfirmed = ({ state, ticket }: Entry): boolean => state === 'replied' && ticket > rounds.released
+    const isMasterKept = !isPlanned && !obstacles.hasMoved && this.#waiver?.mayBeReplaced === false
+    if (hasClientEnded && isMasterKept && [...backlog].some(isUnconfirmed)) {
       rounds.waive('closing')
       this.#deliver(rounds.released)
     }
-    // A failover can repeat the job of such a pop, but a retry or a rejection would lose it.
-    this.#passFirst([...backlog].filter((entry) => entry.route === 'unmarked' && takenBy(entry) !== undefined))
+    // A failover can repeat the job of such a pop, but a retry would lose it.
+    const pops = [...backlog].filter((entry) => entry.route === 'unmarked' && takenBy(entry) !== undefined)
+    for (const pop of isReplaced || obstacles.hasMoved ? pops : []) {
+      if (!hasData(pop.reply) || pop.command.isSettled) continue
+      // No reply of a master that is known to be replaced counts as a success, so only the event has the job.
+      reportPop(this.#parts, pop.command, pop.reply)
+      this.#sender.reject(pop, unprovenWrite(pop.command.name))
+    }
+    this.#passFirst(pops)
   }
 
   #finish(): void {
@@ -432,7 +439,7 @@ export class BatchConnection {
       !isSuspect(read.command) &&
       !listsKeys(read.command) &&
       !this.#sender.isDurableRead(read.command) &&
-      !(terms.holdsReads && showsMastersData(read))
+      !(terms.holdsReads && this.#reads.appliesTo(read))
     const sourceOf = (command: Sendable): string | undefined => recorder.scriptOf(command)?.source
     if (!isValid() && (this.#stall?.isReplaceable(now) ?? true))
       this.#stall = new Stall(backlog, terms, now, servesReads ? mayPass : undefined, sourceOf)
@@ -744,7 +751,7 @@ export class BatchConnection {
   }
 
   #isHeldRead(entry: Entry): boolean {
-    return this.#reads.failingSince !== undefined && entry.isWaiting && showsMastersData(entry)
+    return this.#reads.failingSince !== undefined && entry.isWaiting && this.#reads.appliesTo(entry)
   }
 
   #rejectExpired(entry: Entry, error: Error): void {

@@ -216,6 +216,9 @@ export class Chain {
         busy = error
         this.#hasReset = false
       })
+    // A user without WAIT has to pass `ReadCheck` with its first write too.
+    if (!this.#hasReset && isPreferred && permissions.allows('wait'))
+      wire.request(encode('wait', 0, 1), 1, ([reply]) => permissions.note('wait', reply))
     this.#hasReset = true
     // The check of permissions would end the application's WATCH.
     const checks =

@@ -86,7 +86,7 @@ export class Closing {
     const [endSocket, { currentId }, { first }] = [this.#endSocket, oldConnections, backlog]
     this.#endSocket = undefined
     this.#endedAt = clock.now()
-    const isWaiting = this.#sender.isBlocked && first?.kind === 'blocking' && first.route !== 'unmarked'
+    const isWaiting = this.#sender.isBlocked && first?.kind === 'blocking'
     if (!isWaiting || !currentId || wire.isEndedByServer) endSocket?.()
     else void endWait(connector, redis.socket as Socket, unblocking(currentId, marker)).then(endSocket)
   }

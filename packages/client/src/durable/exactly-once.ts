@@ -1,4 +1,5 @@
 import type { Socket } from 'node:net'
+import { type Address, sameAddress } from '../base/address.js'
 import { nextTick, setImmediate, timeOfDay } from '../base/clock.js'
 import { SwitchmasterError } from '../base/errors.js'
 import { blocks, latestEntryIds, limitWait } from '../commands/blocking.js'
@@ -10,7 +11,7 @@ import type { Delivery } from '../delivery/delivery.js'
 import { saidOf } from '../delivery/fate.js'
 import type { Size } from '../delivery/held-limit.js'
 import { isDisposable, mayHaveRun } from '../delivery/history.js'
-import type { PolicyWaitFacts, RetryPolicy, Tracking } from '../delivery/options.js'
+import type { Departure, PolicyWaitFacts, RetryPolicy, Tracking } from '../delivery/options.js'
 import { ProtectionState } from '../delivery/protection.js'
 import { detach, type Item, type Sendable } from '../ioredis/command.js'
 import { onSettled } from '../ioredis/results.js'
@@ -18,6 +19,7 @@ import type { Data, Stage, Status } from '../ioredis/stage.js'
 import { DURABLE_TIMEOUT_MS, type ResolvedOnce } from '../options/once.js'
 import type { Resend } from '../options/types.js'
 import { ReplicaCounter } from '../replication/replica-counter.js'
+import { serverOf } from '../server/description.js'
 import { indexOf } from '../session/database.js'
 import { membershipOf, transactionOf } from '../session/transactions.js'
 import type { MarkerEvidence, MarkerProgress, Placement } from '../writes/marker-evidence.js'
@@ -44,6 +46,9 @@ type Doubted = Sendable & {
 }
 
 const isUnsettled = (command: WeakRef<Sendable>): boolean => command.deref()?.isSettled === false
+
+/** Delivery has not seen a reply that waits for the replicas, and could take its write for one that the master never read. */
+const untracked = ({ hasReply, ticket }: Entry): Tracking => (hasReply && ticket > 0 ? 'executed' : 'untracked')
 
 /** Whether a direct command can be sent again, even if it is the rest of a pipeline or belongs to its connection. */
 const mayResend = (command: Sendable, table: CommandTable): boolean => {
@@ -84,6 +89,7 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
   /** The commands that were in doubt when a connection was lost. */
   #doubted: ReadonlyArray<WeakRef<Sendable>> = []
   #connection: BatchConnection | undefined
+  #lastMaster: Address | undefined
   #release: () => void = () => {}
   #queuedInTick = 0
   #tickBeganAt = 0
@@ -183,6 +189,10 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
     if (redis.options.monitor) return
     const { durable } = options
     const socket = redis.socket as Socket
+    const { address, runId } = serverOf(socket) ?? {}
+    if (address && !runId && sameAddress(address, this.#lastMaster))
+      connector.watch.facts.sightings.mayHaveRestarted(address)
+    this.#lastMaster = address
     this.protection.connected()
     this.#marker.user = (Array.isArray(redis.auth) && redis.auth[0]) || 'default'
     // A provider names the user only now. After that, the chain decides when the key can follow a change.
@@ -243,12 +253,13 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
     }
   }
 
-  lost(isRestUnexecuted: boolean): (command: Sendable) => Tracking {
+  lost(departure: Departure): (command: Sendable) => Tracking {
+    const { isRestUnexecuted } = departure
     const connection = this.#connection
     const states = new Map<Sendable, Tracking>()
     const { redis, connector, delivery, clock } = this.#parts
     const isEnding = redis.isEnding && connector.isDisconnecting
-    connection?.releaseReplies(isEnding)
+    connection?.releaseReplies(departure, isEnding)
     this.#connection = undefined
     this.#release()
     this.#firstReset?.resolve()
@@ -302,7 +313,7 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
         hasOwnRule(command, this.#parts.options.isPreferred) &&
         command.resend !== 'all' &&
         command.doubt?.reply?.isFinal !== true
-      states.set(command, isSent ? (isTracked && !obeysRule ? 'tracked' : 'untracked') : 'unsent')
+      states.set(command, isSent ? (isTracked && !obeysRule ? 'tracked' : untracked(entry)) : 'unsent')
     }
     // The next connection loads the scripts when it opens, and a command that is recovered from the marker does not run there.
     noteLoadedScripts(sent, scripts)
@@ -324,7 +335,7 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
   #lostUnmarked(entry: Entry): Tracking {
     const { state, kind, ticket, reply } = entry
     const command: Doubted = entry.command
-    if (state !== 'replied' || ticket > 0 || kind === 'member' || kind === 'read') return 'untracked'
+    if (state !== 'replied' || ticket > 0 || kind === 'member' || kind === 'read') return untracked(entry)
     if (isRefusal(reply)) return 'unsent'
     command.doubt = { ...doubtOf(entry, undefined, undefined), reply: { value: reply, isFinal: true } }
     return 'tracked'

@@ -2,7 +2,7 @@ import type { Clock } from '../base/clock.js'
 import { specOf } from '../commands/spec.js'
 import type { TopologyConnector } from '../connection/connector.js'
 import { WAIT_SLICE_MS } from '../replication/wait-loop.js'
-import type { Entry } from './entry.js'
+import { type Entry, isWrite } from './entry.js'
 import { queryReplication } from './replication-query.js'
 import type { Durability } from './rounds.js'
 import type { Wire } from './wire.js'
@@ -18,7 +18,7 @@ export interface ReadCheckParts {
 }
 
 /** A health check shows no data. The cache's own PING vouches for what it has stored. */
-export const showsMastersData = ({ kind, command }: Entry): boolean =>
+const showsMastersData = ({ kind, command }: Entry): boolean =>
   kind === 'member' || (kind === 'read' && (command.isQuery || !(command.isOwn || specOf(command).isHarmless)))
 
 /**
@@ -39,9 +39,14 @@ export class ReadCheck {
     this.#clearedUntil = parts.durable ? Number.NEGATIVE_INFINITY : Number.POSITIVE_INFINITY
   }
 
+  /** A user without WAIT has neither the replicas' word nor the write lease, so its writes follow the same rule. */
+  appliesTo(entry: Entry): boolean {
+    return showsMastersData(entry) || (isWrite(entry) && !this.#parts.connector.permissions.allows('wait'))
+  }
+
   allows(entry: Entry): boolean {
     const { since } = entry
-    if (since <= this.#clearedUntil || !showsMastersData(entry)) return true
+    if (since <= this.#clearedUntil || !this.appliesTo(entry)) return true
     const { watch, permissions } = this.#parts.connector
     watch.renewContact()
     // A process that has stalled hears from the sentinels, and of their candidate, before it knows their new master.

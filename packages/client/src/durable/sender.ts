@@ -3,7 +3,7 @@ import { effectOf, hasData } from '../commands/effects.js'
 import { namedKeys } from '../commands/keys.js'
 import { isNoScript, mayHideRefusal, needsWrites, startsUnchecked } from '../commands/scripts.js'
 import { specOf } from '../commands/spec.js'
-import { withOutcome } from '../delivery/errors.js'
+import { ranWhileRefusing, withOutcome } from '../delivery/errors.js'
 import { mayHaveTakenEffect, record } from '../delivery/history.js'
 import { scriptMayHavePublished } from '../delivery/published.js'
 import { isSuspect } from '../delivery/suspects.js'
@@ -48,12 +48,14 @@ import { PopEvidence } from './pop-evidence.js'
 import { isMalformedInScript, isNotRunByScript, type Recording } from './recorder.js'
 import { namesWrite, publishes } from './scripts.js'
 import { reportPop } from './uncertain-pop.js'
-import type { Receiver } from './wire.js'
+import type { Receiver, Wire } from './wire.js'
+import { WriteProbe } from './write-probe.js'
 
 /** This limits what has to be sent again behind a batch that has failed, and the records in the marker. */
 const MAX_BATCHES = 4096
 
 const ROLE = encode('role')
+const PING = encode('ping')
 const DISCARD = encode('discard')
 const STATS = encode('info', 'stats')
 
@@ -125,6 +127,7 @@ export class Sender {
   readonly server: ReplicationInfo | undefined
   readonly #parts: ConnectionParts
   readonly #onRejected: (transaction: Transaction) => void
+  readonly #probe: WriteProbe
   /** The command behind which nothing may be sent, until it has its reply. */
   #exclusive: Entry | undefined
   /** The checks of commands that have no reply yet. Each opens a MULTI, which may take another command to end. */
@@ -146,6 +149,7 @@ export class Sender {
     this.#onRejected = onRejected
     this.server = serverOf(parts.redis.socket)?.replication
     this.chain = new Chain(parts, (error) => this.refused(error))
+    this.#probe = new WriteProbe(parts, (error) => this.refused(error))
   }
 
   /** Whether a command is outstanding behind which nothing may be sent. */
@@ -203,10 +207,14 @@ export class Sender {
     return this.#isFinishing && this.#batches.length === 0
   }
 
-  /** Whether such a command may be sent now. */
+  /** Whether such a command may be sent now. It probes the master first if that is due. */
   isOpenUnmarked(writes: boolean): boolean {
     const { obstacles, rounds } = this.#parts
-    return obstacles.mayWrite && !this.mayBeOvertaken && (!writes || rounds.allowsWrites)
+    const probe = this.#probe
+    if (!obstacles.mayWrite || this.mayBeOvertaken || (writes && !rounds.allowsWrites)) return false
+    if (!writes || this.#isFinishing || !probe.isDue) return true
+    this.requestExclusively(probe.command, 1, ([reply]) => probe.read(reply))
+    return false
   }
 
   /** Whether a batch may be sent. One that `writes` also waits until the replicas have the earlier ones. */
@@ -241,7 +249,7 @@ export class Sender {
 
   /** Sends a write or a message as it is. Delivery retries it if the server refuses it, as for a client without a marker. */
   sendUnmarked(entry: Entry): void {
-    const { wire, rounds, recorder } = this.#parts
+    const { rounds, recorder } = this.#parts
     const { kind, command } = entry
     this.begin([entry], 'unmarked')
     if (kind === 'blocking') this.#exclusive = entry
@@ -251,9 +259,32 @@ export class Sender {
       if (reply === null && kind === 'blocking') entry.setReply(null)
       // A script can fail after a write, whereas any other command that the server refuses has changed nothing.
       else if (isTemporary(reply) && !specOf(command).runsScript) entry.setReply(reply)
-      else entry.setReply(reply, kind === 'blocking' ? rounds.issue() : ticket)
+      else entry.setReply(reply, kind === 'blocking' ? this.#ticketForServedPop() : ticket)
     }
-    wire.request('', 1, take, () => wantsText(command))
+    this.requestUnmarked(entry, '', 1, take, () => wantsText(command))
+  }
+
+  /** Before Redis 7.2, WAIT covers a pop that had to wait only once the connection has run another command. */
+  #ticketForServedPop(): number {
+    const { wire, rounds, connector } = this.#parts
+    wire.request(connector.permissions.allows('role') ? ROLE : PING, 1)
+    return rounds.issue()
+  }
+
+  /** Awaits the replies to a write or a transaction. That of a script which can hide a refusal counts only if a probe follows. */
+  requestUnmarked(entry: Entry, ...[data, count, done, asText]: Parameters<Wire['request']>): void {
+    const { wire } = this.#parts
+    const { command, route } = entry
+    const mayHide = (each: Sendable): boolean => specOf(each).runsScript && this.#mayHideRefusal(each)
+    const probe = route === 'unmarked' && (mayHide(command) || membersOf(command).some(mayHide)) && this.#probe.command
+    const take = (replies: readonly unknown[]): void => {
+      done?.(replies.slice(0, count))
+      const isAccepted = this.#probe.read(replies[count])
+      if (!isAccepted && entry.ticket > 0 && !isError(entry.reply)) this.reject(entry, ranWhileRefusing(command.name))
+    }
+    wire.add(data)
+    if (probe) wire.request(probe, count + 1, take, asText)
+    else wire.request('', count, done, asText)
   }
 
   /** Sends writes, and the reads between them, as one unit. */

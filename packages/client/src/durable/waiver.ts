@@ -39,6 +39,8 @@ export interface WaiverFacts {
   readonly master: MasterReport | undefined
   /** Whether enough sentinels have heard from the master since the shortage began, and none sees a failover. */
   readonly isMasterKept: boolean
+  /** Whether the replicas are overdue, and the sentinels do not rule out that one of them has been promoted. */
+  readonly mayBeReplaced: boolean
 }
 
 /** Why the writes of a client with `durable: 'preferred'` may go on without a replica; `undefined` if they wait. */
@@ -50,6 +52,7 @@ export const reasonToGoOn = (facts: WaiverFacts): WaiverReason | undefined => {
     const isSilent = shortageMs >= SILENT_MS && !(facts.isCatchingUp && master.isFollowed)
     if (isSilent && facts.isMasterKept) return 'replicas-silent'
   }
+  if (facts.mayBeReplaced) return undefined
   return facts.isOutOfTime || Math.min(shortageMs, closingMs) >= CLOSING_MS ? 'closing' : undefined
 }
 
@@ -73,6 +76,13 @@ export class WaiverCheck {
   /** Whether the master's answer may make a round needless, whose WAIT would only hold up the next command. */
   get precedesRound(): boolean {
     return this.#isAsking && !this.#parts.connector.watch.replication.hasSuccessor
+  }
+
+  /** Even a client that is closing must then not acknowledge a write, which a partition would discard. */
+  get mayBeReplaced(): boolean {
+    const { connector, clock, rounds } = this.#parts
+    const { watch } = connector
+    return rounds.shortage !== undefined && watch.replication.hasSuccessor && watch.mayHaveFailedOver(clock.now())
   }
 
   /** The connection must be free. `since` is when the application began to close the client. */
@@ -108,6 +118,7 @@ export class WaiverCheck {
       hasSuccessor,
       master,
       isMasterKept: shortage !== undefined && master?.hasMinimum === false && watch.keepsMaster(shortage.since),
+      mayBeReplaced: closingSince !== undefined && this.mayBeReplaced,
     })
     if (reason) rounds.waive(reason)
   }

@@ -2,10 +2,10 @@ import { type Address, sameAddress } from '../base/address.js'
 import type { ReplicaCount } from '../options/once.js'
 import type { ConnectedReplica } from '../server/replication.js'
 import type { Sighting } from '../server/sightings.js'
-import { type Count, countReplicas } from './count.js'
+import { type Count, countReplicas, replicasFor } from './count.js'
 import { type KnownReplica, KnownReplicas } from './known-replicas.js'
 import type { MonitorParts, NodeClient } from './parts.js'
-import { maySucceed, priorityAllowsPromotion, type Standing } from './promotable.js'
+import { isEligible, maySucceed, priorityAllowsPromotion, type Standing } from './promotable.js'
 import { confirmedOffset, NOT_ASKED, standingsOf } from './replicas.js'
 import { Resync } from './resync.js'
 import { Sampler, type Subscriber } from './sampler.js'
@@ -81,12 +81,23 @@ export class ReplicationMonitor {
   /** Counts the master's online replicas that have acknowledged `offset`. */
   count(connected: readonly ConnectedReplica[], offset: number, request: CountRequest): Count {
     const { count, client, isUrgent } = request
-    const { isMasterSuspected, isFailingOver } = this.#parts.state
     const standings = standingsOf(this.replicas, connected, (address: Address) =>
       this.#selfReports.of(address, client, isUrgent),
     )
     const hasWrite = (replica: Standing): boolean => (replica.offset ?? -1) >= offset
-    return countReplicas(count, standings, hasWrite, isMasterSuspected || isFailingOver || this.#hasJustRestarted())
+    return countReplicas(count, standings, hasWrite, this.#mayBeReplaced)
+  }
+
+  /** The number of replicas that a write needs if the user cannot tell which of them have it. */
+  requiredUnidentified(count: ReplicaCount): number {
+    const { replicas } = this
+    const eligible = this.#mayBeReplaced ? standingsOf(replicas, [], () => NOT_ASKED).filter(isEligible) : []
+    return Math.max(replicasFor(count, replicas), eligible.length)
+  }
+
+  get #mayBeReplaced(): boolean {
+    const { isMasterSuspected, isFailingOver } = this.#parts.state
+    return isMasterSuspected || isFailingOver || this.#hasJustRestarted()
   }
 
   /** A failover can still begin then, and it promotes a replica that has not resynced, because that has the highest offset. */

@@ -131,7 +131,8 @@ export class ReplicaCounter {
       if (this.#client) warnWithoutRole()
       const reached = Number(reply)
       const isEverywhere = (): boolean => reached >= this.#known.filter(({ isGone }) => !isGone).length
-      const result = this.#unlessPartitioned({ required: replicasFor(count, this.#known), reached }, isEverywhere)
+      const required = this.#client?.watch.replication.requiredUnidentified(count) ?? replicasFor(count, [])
+      const result = this.#unlessPartitioned({ required, reached }, isEverywhere)
       // This WAIT has returned before the other replicas could acknowledge, so nothing shows yet that they are stuck.
       const isCatchingUp = result.isVouchedFor !== undefined && reached >= wanted
       return remember(isCatchingUp ? { ...result, isCatchingUp } : result, reply)

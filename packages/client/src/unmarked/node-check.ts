@@ -1,4 +1,5 @@
 import { within } from '../base/within.js'
+import { EMPTY_SCRIPT } from '../commands/scripts.js'
 import { PROBE_KEY } from '../connection/liveness.js'
 import { internalCommand, record } from '../delivery/history.js'
 import type { DeliveryOptions } from '../delivery/options.js'
@@ -7,9 +8,6 @@ import type { Sendable } from '../ioredis/command.js'
 import { serverOf } from '../server/description.js'
 import { parseInfo } from '../server/info.js'
 import { askOnce } from '../server/role.js'
-
-/** A script that declares that it may write, and does nothing. Redis 7 and later refuse it whenever they refuse writes. */
-const EMPTY_SCRIPT = '#!lua flags=allow-oom\nreturn 0'
 
 /** A sentinel closes all client connections of a node that it reconfigures, which can hit the one that asks. */
 export const ATTEMPTS = 3

@@ -99,6 +99,17 @@ describe('with two replicas', () => {
     expect([await write, levels]).toEqual([1, []])
   })
 
+  it('does not acknowledge a write at disconnect() while a failover is possible', async () => {
+    const redis = await client({ disconnectTimeout: 6000 })
+    const levels = levelsOf(redis)
+    await freeze([...stage.cluster.replicas, ...stage.cluster.sentinels.slice(1)])
+    const write = result(redis.incr('n'))
+    // By then, the last word of the sentinels is too old.
+    await stage.until('a long wait', () => Number(redis.stats().waiting?.durationMs) > 2500)
+    redis.disconnect()
+    expect([await write, levels]).toEqual(['Connection unknown', []])
+  })
+
   it('waits for replicas that are slow to receive a large value', async () => {
     const redis = await client()
     const levels = levelsOf(redis)

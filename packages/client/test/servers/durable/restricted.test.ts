@@ -120,6 +120,38 @@ describe('without the marker', () => {
     expect([await job, await stage.ask('LRANGE', 'app:q', 0, -1)]).toEqual(['first', ['second']])
   })
 
+  it('a pop that had to wait resolves only after the replica has fallen short', async () => {
+    const redis = await userWith(OWN_KEYS)
+    // Quick rounds make the next one begin with WAIT.
+    for (let i = 0; i < 50; i++) await redis.set('app:k', i)
+    const job = redis.blpop('app:q', 0).then(() => redis.stats().protection.reason)
+    await stage.cluster.pause(stage.cluster.replicas[0])
+    await stage.blocked()
+    await stage.ask('RPUSH', 'app:q', 'job')
+    expect(await job).toBe('replicas-silent')
+  })
+
+  const CATCHING = "redis.pcall('rpush', KEYS[1], 'x') return redis.call('llen', KEYS[1])"
+
+  it('a script that catches errors waits for a master that refuses writes', async () => {
+    const redis = await userWith(OWN_KEYS)
+    await stage.ask('CONFIG', 'SET', 'min-replicas-to-write', 2)
+    const length = result(redis.eval(CATCHING, 1, 'app:l'))
+    await stage.until('a refusal', () => redis.stats().refused)
+    await stage.ask('CONFIG', 'SET', 'min-replicas-to-write', 0)
+    expect(await length).toBe(1)
+  })
+
+  it.each<[string, (redis: Redis) => Promise<unknown>]>([
+    ['alone', (redis) => redis.eval(CATCHING, 1, 'app:l')],
+    ['in a transaction', (redis) => redis.multi().eval(CATCHING, 1, 'app:l').exec()],
+  ])('such a script is not acknowledged if the refusal begins unnoticed: %s', async (_, call) => {
+    const redis = await userWith(OWN_KEYS)
+    await redis.set('app:k', 0)
+    await stage.ask('CONFIG', 'SET', 'min-replicas-to-write', 2)
+    expect(await result(call(redis))).toBe(UNKNOWN)
+  })
+
   it('writes that the master refuses for a while run once, and in order', async () => {
     const redis = await userWith(OWN_KEYS)
     await redis.set('app:k', 0)

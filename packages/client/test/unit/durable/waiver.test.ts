@@ -10,6 +10,7 @@ const SILENT: WaiverFacts = {
   hasSuccessor: true,
   master: { hasMinimum: false, isFollowed: true },
   isMasterKept: true,
+  mayBeReplaced: false,
 }
 
 const ALONE = { shortageMs: undefined, hasSuccessor: false, isMasterKept: false }
@@ -30,6 +31,7 @@ it.each<[string, Partial<WaiverFacts>, string | undefined]>([
   ['WAIT denied, on a master with a minimum', { mayWait: false, master: STRICT }, 'wait-refused'],
   ['a client that has been closing for a while', { closingMs: 400, master: STRICT }, 'closing'],
   ['a connection that is about to be destroyed', { isOutOfTime: true, shortageMs: undefined }, 'closing'],
+  ['closing beside a possible failover', { isOutOfTime: true, isMasterKept: false, mayBeReplaced: true }, undefined],
   ['a client that has just begun to close', { closingMs: 0, master: STRICT }, undefined],
   ['a client that closes while the replicas answer', { closingMs: 5000, shortageMs: undefined }, undefined],
 ])('%s', (_, facts, reason) => {

@@ -43,6 +43,12 @@ describe('explore --simulate', { timeout: 900_000 }, () => {
     ['a worker disconnects while a pause holds its job in the holding list', '1081002612 --durable true --hooks'],
     ['a worker closes while its pop is held for the replicas', '1081006348 --durable true'],
     ['a process reads after it has stalled through a failover', '1081000856 --durable true --hooks'],
+    ['a write without a marker waits for a replica as its master is left', '1090001446 --durable preferred --hooks'],
+    ['a pop without a marker is unconfirmed as its master is left', '1090001688 --durable preferred'],
+    ['a worker without a marker disconnects as its job arrives', '1090001001 --durable preferred'],
+    ['the master of a user without INFO restarts at once', '1090001371 --durable preferred --hooks'],
+    ['a user without WAIT starts in a partition', '1090002388 --durable preferred --hooks'],
+    ['a process that is closing loses its master', '1090002090 --durable preferred'],
   ])('passes when %s', async ([, args]) => {
     expect(await explore('--simulate', '--seeds', ...args.split(' '))).toContain('1 of 1 schedules passed')
   })

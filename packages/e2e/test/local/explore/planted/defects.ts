@@ -26,8 +26,8 @@ export const DEFECTS: readonly Defect[] = [
     changes: [
       {
         file: 'delivery/gate.js',
-        replace: 'item.context(() => this.#admit(item, NO_LIMITS));',
-        by: "for (const _ of item.command.name === 'incr' ? [1, 2] : [1]) item.context(() => this.#admit(item, NO_LIMITS));",
+        replace: 'item.context(() => this.#admit(item, undefined));',
+        by: "for (const _ of item.command.name === 'incr' ? [1, 2] : [1]) item.context(() => this.#admit(item, undefined));",
       },
     ],
   },

@@ -32,7 +32,7 @@ export const SIMULATED_DEFECTS: readonly SimulatedDefect[] = [
     class: 'single',
     flags: ['--default-options'],
     found: /lost but not reported: eval/,
-    changes: [{ file: 'delivery/delivery.js', replace: 'this.#retries.guard.check(command);', by: ';' }],
+    changes: [{ file: 'delivery/delivery.js', replace: 'this.#retries.guard?.check(command);', by: ';' }],
   },
   {
     name: "a durable client's script hides a refused write",
