@@ -89,6 +89,20 @@ const staleReplica = ({ recording, outages, failovers }: Facts, failover: Failov
   }))
 }
 
+/** A slow script freezes each master that it is sent to, the next one included. */
+const stalled = ({ recording: { calls } }: Facts, { master, selectedAt }: Failover): readonly LossWindow[] =>
+  calls
+    .filter(
+      ({ key, issuedAt, settled }) =>
+        key === 'slow' && issuedAt < selectedAt && 'at' in settled && settled.at > selectedAt,
+    )
+    .map(({ issuedAt }) => ({
+      cause: 'master freeze or partition',
+      node: master,
+      from: issuedAt - REPLICATION_LAG_MS,
+      until: selectedAt,
+    }))
+
 /** The leader's advance notice could not reach the client in time, or the client's writes could not reach the master. */
 const unheardLeader = ({ outages }: Facts, failover: Failover): readonly LossWindow[] => {
   const { leader, master, selectedAt, promoted } = failover
@@ -212,7 +226,7 @@ const underLease = (
 /** The loss windows that the faults of a schedule open. Only the servers' logs and the injected faults open one. */
 export const lossWindows = (recording: Recording, cluster: ClusterSettings): readonly LossWindow[] => {
   const facts = { recording, cluster, outages: outagesIn(recording), failovers: failoversIn(recording) }
-  const ofFailovers = [staleReplica, unheardLeader, reconnecting, interrupted, abandoned, overlapping]
+  const ofFailovers = [staleReplica, stalled, unheardLeader, reconnecting, interrupted, abandoned, overlapping]
   const windows = [
     ...[crashes, isolations, falselyAnnounced].flatMap((windowsOf) => windowsOf(facts)),
     ...facts.failovers.flatMap((failover) => ofFailovers.flatMap((windowsOf) => windowsOf(facts, failover))),
