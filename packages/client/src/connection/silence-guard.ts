@@ -1,4 +1,3 @@
-import type { Socket } from 'node:net'
 import type { Address } from '../base/address.js'
 import type { Clock } from '../base/clock.js'
 import { SwitchmasterError } from '../base/errors.js'
@@ -15,6 +14,7 @@ import { permissionsOn } from './access.js'
 import { handshakeTimeoutOf, nodeEndpoint } from './connect-to.js'
 import type { TopologyConnector } from './connector.js'
 import { checkLiveness, type Silence, type Verdict } from './liveness.js'
+import { unsentOf } from './tcp-handle.js'
 
 /** What can be seen of a connection from outside, at one moment. */
 export interface Sample {
@@ -188,16 +188,4 @@ const warnUnverifiable = (user: string, { clientId }: Silence): void => {
     `${cause}, so a blocked connection that a proxy or firewall has lost may go unnoticed. ${cure}, or give blocking commands a timeout.`,
     cause,
   )
-}
-
-interface Handle {
-  readonly writeQueueSize?: number
-  /** The TCP handle beneath a TLS handle. */
-  readonly _parent?: Handle
-}
-
-/** Node.js has no public way to see how far one large write has come: `writableLength` changes only at its end. */
-const unsentOf = (socket: Socket | undefined): number => {
-  const handle = (socket as { _handle?: Handle | null } | undefined)?._handle
-  return (handle?._parent ?? handle)?.writeQueueSize ?? 0
 }

@@ -1,6 +1,8 @@
 import type { Socket } from 'node:net'
+import { discardInput } from '../connection/tcp-handle.js'
 import { endWait, unblocking } from './end-wait.js'
 import { isWrite } from './entry.js'
+import { PING } from './marker.js'
 import type { ConnectionParts } from './parts.js'
 import type { Sender } from './sender.js'
 import { CLOSING_MS } from './waiver.js'
@@ -10,9 +12,6 @@ const PROMPT_END_MS = 100
 
 /** A server rounds the timeout of WAIT up to its next millisecond. */
 const TIMEOUT_SLACK_MS = 2
-
-/** An empty line is an event for the server, and needs no permission. */
-const WAKE_UP = '\r\n'
 
 /** Puts off the end of the socket after `disconnect()`, until the writes before it have their results or cannot get them here. */
 export class Closing {
@@ -66,17 +65,23 @@ export class Closing {
   }
 
   /**
-   * Redis discards the commands behind a WAIT that is still running when their connection ends. Each step yields the time after
-   * which a WAIT has timed out, and then wakes the server, which notices that only at an event.
+   * Redis discards the commands behind a WAIT that is still running when their connection ends. This yields the times for which
+   * an exiting process has to stay: until a busy server has reached the first WAIT, and then until each has timed out.
    */
   *outlastWaits(): Generator<number> {
-    const { backlog, rounds, wire } = this.#parts
-    if (this.#hasOutlasted || ![...backlog].some((entry) => isWrite(entry) && !entry.hasReply)) return
+    const { backlog, rounds, wire, redis, clock } = this.#parts
+    const { blockingMs } = rounds
+    const isAtRisk = blockingMs.length > 0 && [...backlog].some((entry) => isWrite(entry) && !entry.hasReply)
+    if (this.#hasOutlasted || !isAtRisk || this.#sender.isBlocked) return
     this.#hasOutlasted = true
-    for (const ms of rounds.blockingMs) {
-      yield ms + TIMEOUT_SLACK_MS
-      wire.add(WAKE_UP)
+    const deadline = clock.now() + Number(redis.options.disconnectTimeout)
+    for (const ms of [0, ...blockingMs]) {
+      if (ms > 0) yield ms + TIMEOUT_SLACK_MS
+      discardInput(redis.socket)
+      // An idle server notices a timeout only at an event.
+      wire.add(PING)
       wire.flush()
+      while (!discardInput(redis.socket) && clock.now() < deadline) yield 1
     }
   }
 

@@ -18,6 +18,7 @@ export const encodeNumber = (value: number): string => encodeAscii(`${value}`)
 const [LINK_WORD, DONE_WORD] = [LINK, DONE].map(encodeWord)
 export const MULTI: string = encode('multi')
 export const EXEC: string = encode('exec')
+export const PING: string = encode('ping')
 export const OK: Buffer = Buffer.from('OK')
 export const QUEUED: Buffer = Buffer.from('QUEUED')
 

@@ -40,6 +40,7 @@ import {
   OPENING_REPLIES,
   type Outcome,
   obstacleOf,
+  PING,
   readOutcome,
 } from './marker.js'
 import type { ConnectionParts } from './parts.js'
@@ -55,7 +56,6 @@ import { WriteProbe } from './write-probe.js'
 const MAX_BATCHES = 4096
 
 const ROLE = encode('role')
-const PING = encode('ping')
 const DISCARD = encode('discard')
 const STATS = encode('info', 'stats')
 

@@ -18,6 +18,9 @@ afterAll(() => stage?.close())
 
 const login = (username: string): Options => ({ username, password: 'secret' })
 
+const BUSY = `local function now() local t = redis.call('time') return t[1] * 1000 + t[2] / 1000 end
+  local stop = now() + 400 while now() < stop do end`
+
 const lengthIn = async (database: number): Promise<unknown> =>
   stage.ask('EVAL', `redis.call('select', ${database}) return redis.call('llen', 'app:l')`, 0)
 
@@ -36,6 +39,13 @@ describe.each<[string, Options]>([
       'writes after a flush of the marker and of the scripts',
       `await redis.set('app:k', 1); const other = redis.duplicate({ durable: false, username: 'default' })
       await other.flushall(); await other.script('FLUSH'); for (let i = 0; i < 10; i++) ${push}`,
+      0,
+    ],
+    [
+      'writes to a master that is busy',
+      `await redis.set('app:k', 1); const other = redis.duplicate({ durable: false }); await other.ping()
+      other.eval(${JSON.stringify(BUSY)}, 0); const pause = () => new Promise((go) => setTimeout(go, 30))
+      await pause(); ${push}; await pause(); for (let i = 0; i < 9; i++) ${push}`,
       0,
     ],
     [
