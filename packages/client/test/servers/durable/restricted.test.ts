@@ -120,17 +120,6 @@ describe('without the marker', () => {
     expect([await job, await stage.ask('LRANGE', 'app:q', 0, -1)]).toEqual(['first', ['second']])
   })
 
-  it('a pop that had to wait resolves only after the replica has fallen short', async () => {
-    const redis = await userWith(OWN_KEYS)
-    // Quick rounds make the next one begin with WAIT.
-    for (let i = 0; i < 50; i++) await redis.set('app:k', i)
-    const job = redis.blpop('app:q', 0).then(() => redis.stats().protection.reason)
-    await stage.cluster.pause(stage.cluster.replicas[0])
-    await stage.blocked()
-    await stage.ask('RPUSH', 'app:q', 'job')
-    expect(await job).toBe('replicas-silent')
-  })
-
   const CATCHING = "redis.pcall('rpush', KEYS[1], 'x') return redis.call('llen', KEYS[1])"
 
   it('a script that catches errors waits for a master that refuses writes', async () => {

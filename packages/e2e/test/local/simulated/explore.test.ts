@@ -45,6 +45,7 @@ describe('explore --simulate', { timeout: 900_000 }, () => {
     ['a process reads after it has stalled through a failover', '1081000856 --durable true --hooks'],
     ['a write without a marker waits for a replica as its master is left', '1090001446 --durable preferred --hooks'],
     ['a pop without a marker is unconfirmed as its master is left', '1090001688 --durable preferred'],
+    ['a pop without a marker is served in a partition', '1090001885 --durable preferred --hooks'],
     ['a worker without a marker disconnects as its job arrives', '1090001001 --durable preferred'],
     ['the master of a user without INFO restarts at once', '1090001371 --durable preferred --hooks'],
     ['a user without WAIT starts in a partition', '1090002388 --durable preferred --hooks'],
