@@ -1,9 +1,6 @@
 import type { CommandTable } from './command-table.js'
 import { type Call, specOf } from './spec.js'
 
-/** A script that declares that it may write, and does nothing. Redis 7 and later refuse it whenever they refuse writes. */
-export const EMPTY_SCRIPT = '#!lua flags=allow-oom\nreturn 0'
-
 /** Whether the server has not run a script because its cache lacks it. */
 export const isNoScript = (reply: unknown): boolean => reply instanceof Error && reply.message.startsWith('NOSCRIPT')
 

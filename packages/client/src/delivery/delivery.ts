@@ -294,7 +294,8 @@ export class Delivery implements Stage {
   }
 
   #retriesFor(reply: unknown): Retries {
-    if (this.#retries === NO_RETRIES && showsRefusal(reply)) this.#retries = this.#makeRetries()
+    if (this.#retries === NO_RETRIES && (this.#options.policy.hasDoubtfulReplies || showsRefusal(reply)))
+      this.#retries = this.#makeRetries()
     return this.#retries
   }
 

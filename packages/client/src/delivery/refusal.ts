@@ -31,6 +31,8 @@ export const refusalOf = (error: Error): Refusal | undefined => {
   return MESSAGES.find(([pattern]) => pattern.test(text))?.[1]
 }
 
+export const isRefusal = (reply: unknown): reply is Error => reply instanceof Error && refusalOf(reply) !== undefined
+
 /** The line at which a refusal has ended a script. A refusal that a script has caught and returned has none. */
 export const failedLineOf = ({ message }: Error): number | undefined => {
   const [, first, last] =

@@ -6,7 +6,7 @@ import { membershipOf } from '../session/transactions.js'
 import type { ReplyTiming } from './changeover.js'
 import type { Gate } from './gate.js'
 import type { DeliveryOptions } from './options.js'
-import { causeOf, type Refusal, refusalOf } from './refusal.js'
+import { causeOf, isRefusal, type Refusal } from './refusal.js'
 import type { Tally } from './tally.js'
 
 /** A reply that means, or may mean, that the node has refused the command. */
@@ -21,6 +21,9 @@ export interface Refused {
    */
   readonly isMessage?: true
 }
+
+/** A command in flight. If a ROLE follows it on the wire, it gets the master's offset and number of replicas from that reply. */
+export type SampledItem = Item & { offsetBehind?: number | undefined; replicasBehind?: number }
 
 export interface RetriesParts extends DeliveryOptions {
   readonly tally: Tally
@@ -84,9 +87,7 @@ export const NO_RETRIES: Retries = {
 
 /** Whether a reply is a refusal, or is that of an EXEC which contains one. */
 export const showsRefusal = (reply: unknown): boolean =>
-  Array.isArray(reply) ? reply.some(isRefusal) : isRefusal(reply)
-
-const isRefusal = (reply: unknown): boolean => reply instanceof Error && refusalOf(causeOf(reply)) !== undefined
+  Array.isArray(reply) ? reply.some(isRefusal) : reply instanceof Error && isRefusal(causeOf(reply))
 
 /** A node that refuses writes refuses every other blocking command at once. */
 export const isBlockingRead = (command: Sendable): boolean =>

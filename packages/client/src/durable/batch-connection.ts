@@ -7,8 +7,10 @@ import { mayReturnMuch } from '../commands/reply-size.js'
 import { specOf } from '../commands/spec.js'
 import { heldTooMuch, promotionPending, unprovenWrite, withOutcome } from '../delivery/errors.js'
 import type { Size } from '../delivery/held-limit.js'
+import { historyOf } from '../delivery/history.js'
 import type { Departure, PolicyWaitFacts } from '../delivery/options.js'
 import { endsConnection } from '../delivery/refusal.js'
+import type { SampledItem } from '../delivery/retries.js'
 import { isSuspect } from '../delivery/suspects.js'
 import { connectionClosed } from '../ioredis/adapter.js'
 import { type Item, type Sendable, wantsText } from '../ioredis/command.js'
@@ -364,12 +366,20 @@ export class BatchConnection {
     const { first } = backlog
     // Direct commands have left the backlog, but are still first in ioredis' queue.
     if (this.#direct?.isRunning) return false
-    for (let entry = first; entry?.state === 'replied' && entry.ticket <= releasable; entry = backlog.first) {
-      if (this.#replacesMarker(entry)) break
+    for (let entry = first; entry?.state === 'replied'; entry = backlog.first) {
+      if ((entry.ticket > releasable && !this.#isLeftToDelivery(entry)) || this.#replacesMarker(entry)) break
       if (entry.route === 'script' || entry.hasReceipt || entry.isStored) this.#dropLater(entry.position)
       this.#pass(entry)
     }
     return backlog.first !== first
+  }
+
+  /** No marker can show whether the next master has this late write, but Delivery can by the offsets. */
+  #isLeftToDelivery({ route, command }: Entry): boolean {
+    const { obstacles, protection } = this.#parts
+    return (
+      route === 'unmarked' && obstacles.isFailingOver && !protection.hasMarker && historyOf(command).isExamined === true
+    )
   }
 
   /** Passes the reply of an entry to ioredis, whose first command in flight it must be. */
@@ -385,7 +395,10 @@ export class BatchConnection {
     reportUnclaimed(this.#parts, entry)
     this.backlog.remove(entry)
     // ioredis empties its queue after a protocol error, before the connection has ended.
-    if (redis.queues.inFlight.peekFront()?.command !== command) return
+    const item: SampledItem | undefined = redis.queues.inFlight.peekFront()
+    if (item?.command !== command) return
+    // Each further WAIT raises the old master's offset, so the next one would seem to lack the write.
+    if (ticket > rounds.released) item.offsetBehind = rounds.offsetOf(ticket)
     if (reply === GONE) redis.conclude(replyGone(command.name))
     else if (reply === REJECTED) redis.conclude(reply)
     else if (reply === OK && wantsText(command)) redis.deliver('OK')
@@ -519,7 +532,7 @@ export class BatchConnection {
 
   /** A connection that is finishing cannot wait for evidence, but it sends no read that the evidence has spoken against. */
   #passesChecks(entry: Entry): boolean {
-    if (this.#phase === 'finishing') return !this.#isHeldRead(entry)
+    if (this.#phase === 'finishing') return !this.#awaitsReadCheck(entry)
     return this.#reads.allows(entry) && this.#suspects.allows(entry)
   }
 
@@ -744,13 +757,13 @@ export class BatchConnection {
       if (waited < Math.min(doubtMs, waitMs)) return
       const isHeld = entry.hasReply
         ? entry.ticket > releasable
-        : entry.isWaiting && (isWrite(entry) || this.#isHeldRead(entry))
+        : entry.isWaiting && (isWrite(entry) || this.#awaitsReadCheck(entry))
       if (isHeld && waited >= (this.#sender.mayHaveBeenExecuted(entry) ? doubtMs : waitMs))
         this.#rejectExpired(entry, this.#expiryError(entry))
     }
   }
 
-  #isHeldRead(entry: Entry): boolean {
+  #awaitsReadCheck(entry: Entry): boolean {
     return this.#reads.failingSince !== undefined && entry.isWaiting && this.#reads.appliesTo(entry)
   }
 
@@ -771,7 +784,7 @@ export class BatchConnection {
   #expiryError(entry: Entry): Error {
     const { doubtMs, waitMs, rounds, obstacles } = this.#parts
     const [{ shortage }, { refusal }] = [rounds, obstacles]
-    if (this.#isHeldRead(entry) && !this.#sender.mayHaveBeenExecuted(entry))
+    if (this.#awaitsReadCheck(entry) && !this.#sender.mayHaveBeenExecuted(entry))
       return masterInDoubt(entry.command.name, waitMs)
     if (entry.kind === 'read') return readUnconfirmed(entry.command.name, doubtMs, shortage)
     const unconfirmed = shortage && this.unconfirmedError(entry, doubtMs)

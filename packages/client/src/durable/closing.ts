@@ -93,6 +93,11 @@ export class Closing {
     this.#endedAt = clock.now()
     const isWaiting = this.#sender.isBlocked && first?.kind === 'blocking'
     if (!isWaiting || !currentId || wire.isEndedByServer) endSocket?.()
-    else void endWait(connector, redis.socket as Socket, unblocking(currentId, marker)).then(endSocket)
+    else
+      void endWait(
+        connector,
+        redis.socket as Socket,
+        unblocking(currentId, first.route === 'unmarked' ? undefined : marker),
+      ).then(endSocket)
   }
 }

@@ -1,5 +1,6 @@
 import type { Socket } from 'node:net'
 import type { TopologyConnector } from '../connection/connector.js'
+import { EMPTY_SCRIPT } from '../delivery/refusal-probe.js'
 import type { Commands } from '../server/exchange.js'
 import { SideConnection } from '../server/side-connection.js'
 import { isError, type Marker } from './marker.js'
@@ -8,9 +9,9 @@ import { isError, type Marker } from './marker.js'
  * The commands that end the wait of the connection with this ID. The last reply is a list whose second element is 1 if it was
  * waiting. A pause blocks a connection too, so a write puts them off until after a pause.
  */
-export const unblocking = (id: string, { key, ttlMs }: Marker): Commands => [
+export const unblocking = (id: string, marker: Marker | undefined): Commands => [
   ['multi'],
-  ['pexpire', key, String(ttlMs)],
+  marker ? ['pexpire', marker.key, String(marker.ttlMs)] : ['eval', EMPTY_SCRIPT, '0'],
   ['client', 'unblock', id, 'error'],
   ['exec'],
 ]

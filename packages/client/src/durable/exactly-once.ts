@@ -1,5 +1,4 @@
 import type { Socket } from 'node:net'
-import { type Address, sameAddress } from '../base/address.js'
 import { nextTick, setImmediate, timeOfDay } from '../base/clock.js'
 import { SwitchmasterError } from '../base/errors.js'
 import { blocks, latestEntryIds, limitWait } from '../commands/blocking.js'
@@ -13,6 +12,7 @@ import type { Size } from '../delivery/held-limit.js'
 import { isDisposable, mayHaveRun } from '../delivery/history.js'
 import type { Departure, PolicyWaitFacts, RetryPolicy, Tracking } from '../delivery/options.js'
 import { ProtectionState } from '../delivery/protection.js'
+import { isRefusal } from '../delivery/refusal.js'
 import { detach, type Item, type Sendable } from '../ioredis/command.js'
 import { onSettled } from '../ioredis/results.js'
 import type { Data, Stage, Status } from '../ioredis/stage.js'
@@ -30,7 +30,7 @@ import { notLeased } from './durability-error.js'
 import { type Doubt, Entry, isExec, isPop, isUnansweredMessage, kindOf, sendsMessage, takenBy } from './entry.js'
 import { explainUnmarked, markerForbidden, undecidedInTime } from './errors.js'
 import { HiddenKeys } from './hidden-keys.js'
-import { isRefusal, Marker, obstacleOf } from './marker.js'
+import { Marker, obstacleOf } from './marker.js'
 import { patternFor } from './names.js'
 import { OldConnections } from './old-connections.js'
 import type { ClientParts } from './parts.js'
@@ -71,7 +71,6 @@ export interface ExactlyOnceParts
  * flight, so the other stages see a server that replies to each command in order.
  */
 export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
-  readonly hasDoubtfulReplies = false
   readonly resumesTransactions = true
   readonly isolatesSuspects = true
   readonly leaseLimit: RetryPolicy['leaseLimit']
@@ -89,7 +88,6 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
   /** The commands that were in doubt when a connection was lost. */
   #doubted: ReadonlyArray<WeakRef<Sendable>> = []
   #connection: BatchConnection | undefined
-  #lastMaster: Address | undefined
   #release: () => void = () => {}
   #queuedInTick = 0
   #tickBeganAt = 0
@@ -114,6 +112,11 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
       ms: durable.timeoutMs,
       error: () => notLeased(this.#replicas.available(durable.replicas).required),
     }
+  }
+
+  /** Without the marker, Delivery has to find out whether the next master has a write that was answered late. */
+  get hasDoubtfulReplies(): boolean {
+    return !this.protection.hasMarker
   }
 
   /** Settles when the current connection has checked its permissions, or cannot check them now. */
@@ -189,10 +192,7 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
     if (redis.options.monitor) return
     const { durable } = options
     const socket = redis.socket as Socket
-    const { address, runId } = serverOf(socket) ?? {}
-    if (address && !runId && sameAddress(address, this.#lastMaster))
-      connector.watch.facts.sightings.mayHaveRestarted(address)
-    this.#lastMaster = address
+    this.#replicas.connected(serverOf(socket))
     this.protection.connected()
     this.#marker.user = (Array.isArray(redis.auth) && redis.auth[0]) || 'default'
     // A provider names the user only now. After that, the chain decides when the key can follow a change.

@@ -288,8 +288,6 @@ export const obstacleOf = (error: Error): Obstacle => {
 
 export const isError = (reply: unknown): reply is Error => reply instanceof Error
 
-export const isRefusal = (reply: unknown): reply is Error => isError(reply) && refusalOf(reply) !== undefined
-
 /** Whether the same command would be accepted in another state of the server. */
 export const isTemporary = (reply: unknown): reply is Error =>
   isError(reply) && !['forbidden', 'broken'].includes(obstacleOf(reply))

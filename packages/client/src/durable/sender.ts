@@ -6,6 +6,7 @@ import { specOf } from '../commands/spec.js'
 import { ranWhileRefusing, withOutcome } from '../delivery/errors.js'
 import { mayHaveTakenEffect, record } from '../delivery/history.js'
 import { scriptMayHavePublished } from '../delivery/published.js'
+import { isRefusal } from '../delivery/refusal.js'
 import { isSuspect } from '../delivery/suspects.js'
 import { ownCommand, type Sendable, stopBlockingTimeout, wantsText } from '../ioredis/command.js'
 import { serverOf } from '../server/description.js'
@@ -34,7 +35,6 @@ import {
   EXEC,
   encode,
   isError,
-  isRefusal,
   isTemporary,
   MULTI,
   OPENING_REPLIES,
@@ -49,7 +49,7 @@ import { PopEvidence } from './pop-evidence.js'
 import { isMalformedInScript, isNotRunByScript, type Recording } from './recorder.js'
 import { namesWrite, publishes } from './scripts.js'
 import { reportPop } from './uncertain-pop.js'
-import type { Receiver, Wire } from './wire.js'
+import type { Receiver } from './wire.js'
 import { WriteProbe } from './write-probe.js'
 
 /** This limits what has to be sent again behind a batch that has failed, and the records in the marker. */
@@ -210,11 +210,10 @@ export class Sender {
   /** Whether such a command may be sent now. It probes the master first if that is due. */
   isOpenUnmarked(writes: boolean): boolean {
     const { obstacles, rounds } = this.#parts
-    const probe = this.#probe
     if (!obstacles.mayWrite || this.mayBeOvertaken || (writes && !rounds.allowsWrites)) return false
-    if (!writes || this.#isFinishing || !probe.isDue) return true
-    this.requestExclusively(probe.command, 1, ([reply]) => probe.read(reply))
-    return false
+    const probe = writes && !this.#isFinishing && !this.#probe.isAccepted && this.#probe.next()
+    if (probe) this.requestExclusively(probe.data, 1, ([reply]) => probe.read(reply))
+    return !probe
   }
 
   /** Whether a batch may be sent. One that `writes` also waits until the replicas have the earlier ones. */
@@ -261,7 +260,7 @@ export class Sender {
       else if (isTemporary(reply) && !specOf(command).runsScript) entry.setReply(reply)
       else entry.setReply(reply, kind === 'blocking' ? this.#ticketForServedPop() : ticket)
     }
-    this.requestUnmarked(entry, '', 1, take, () => wantsText(command))
+    this.requestProbed(entry, 1, take, () => wantsText(command))
   }
 
   /** Before Redis 7.2, WAIT covers a pop that had to wait only once the connection has run another command. */
@@ -271,20 +270,25 @@ export class Sender {
     return rounds.issue()
   }
 
-  /** Awaits the replies to a write or a transaction. That of a script which can hide a refusal counts only if a probe follows. */
-  requestUnmarked(entry: Entry, ...[data, count, done, asText]: Parameters<Wire['request']>): void {
-    const { wire } = this.#parts
+  /** Awaits the replies to a command or a transaction. That of an unmarked script which can hide a refusal needs a probe behind it. */
+  requestProbed(
+    entry: Entry,
+    count: number,
+    done: (replies: readonly unknown[]) => void,
+    asText?: () => boolean,
+  ): void {
     const { command, route } = entry
     const mayHide = (each: Sendable): boolean => specOf(each).runsScript && this.#mayHideRefusal(each)
-    const probe = route === 'unmarked' && (mayHide(command) || membersOf(command).some(mayHide)) && this.#probe.command
-    const take = (replies: readonly unknown[]): void => {
-      done?.(replies.slice(0, count))
-      const isAccepted = this.#probe.read(replies[count])
-      if (!isAccepted && entry.ticket > 0 && !isError(entry.reply)) this.reject(entry, ranWhileRefusing(command.name))
+    const probe = route === 'unmarked' && (mayHide(command) || membersOf(command).some(mayHide)) && this.#probe.next()
+    if (!probe) this.#parts.wire.request('', count, done, asText)
+    else {
+      const take = (replies: readonly unknown[]): void => {
+        done(replies.slice(0, count))
+        if (probe.read(replies[count]) && entry.ticket > 0 && !isError(entry.reply))
+          this.reject(entry, ranWhileRefusing(command.name))
+      }
+      this.#parts.wire.request(probe.data, count + 1, take, asText)
     }
-    wire.add(data)
-    if (probe) wire.request(probe, count + 1, take, asText)
-    else wire.request('', count, done, asText)
   }
 
   /** Sends writes, and the reads between them, as one unit. */

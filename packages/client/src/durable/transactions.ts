@@ -327,7 +327,8 @@ export class Transactions {
     const isProbed = route === 'alone' && members.some(({ command }) => specOf(command).runsScript)
     const last = isProbed ? marker.renewal() : extra
     const unmarkedTicket = route === 'unmarked' && this.#writes(unit) ? rounds.issue() : 0
-    this.#sender.requestUnmarked(exec, last + EXEC, members.length + (last ? 3 : 2), (replies) => {
+    wire.add(last + EXEC)
+    this.#sender.requestProbed(exec, members.length + (last ? 3 : 2), (replies) => {
       if (backlog.epoch !== epoch) return
       const results = replies.at(-1)
       if (isProbed && Array.isArray(results)) results.pop()

@@ -1,40 +1,40 @@
-import { EMPTY_SCRIPT } from '../commands/scripts.js'
-import { encode, isRefusal } from './marker.js'
+import { probeFor, refusalInProbe } from '../delivery/refusal-probe.js'
+import { encodeCommand } from '../server/exchange.js'
 import type { ConnectionParts } from './parts.js'
 
-const PROBE = encode('eval', EMPTY_SCRIPT, 0)
+interface PendingProbe {
+  readonly data: string
+  /** Takes its reply, and returns whether the master refuses writes. */
+  read(reply: unknown): boolean
+}
 
 /**
  * Finds out whether a master accepts the writes that go without the marker. A retry cannot repair every refusal: a script can
  * catch it, and a new master that gets its replica in the middle of a pipeline runs only the later writes.
  */
 export class WriteProbe {
+  /** Whether the last probe on this connection has shown that the master accepts writes. */
+  isAccepted = false
   readonly #parts: ConnectionParts
   readonly #onRefused: (error: Error) => void
-  #isAccepted = false
 
   constructor(parts: ConnectionParts, onRefused: (error: Error) => void) {
     this.#parts = parts
     this.#onRefused = onRefused
   }
 
-  /** The encoded probe; empty if the user may not run it. */
-  get command(): string {
-    return this.#parts.connector.permissions.allows('eval') ? PROBE : ''
-  }
-
-  /** Whether writes have to wait for a probe: on a new connection, and after one that was refused. */
-  get isDue(): boolean {
-    return !this.#isAccepted && this.command !== ''
-  }
-
-  /** Takes the reply to a probe, and returns whether the master accepts writes. */
-  read(reply: unknown): boolean {
-    const { connector, obstacles } = this.#parts
-    connector.permissions.note('eval', reply)
-    this.#isAccepted = !isRefusal(reply)
-    if (isRefusal(reply)) this.#onRefused(reply)
-    else obstacles.setRefusal(undefined)
-    return this.#isAccepted
+  /** `undefined` if the user may run no probe. */
+  next(): PendingProbe | undefined {
+    const { connector, redis, obstacles } = this.#parts
+    const probe = probeFor(connector.permissions, redis.socket)
+    if (!probe) return undefined
+    const read = (reply: unknown): boolean => {
+      const refusal = refusalInProbe(reply)
+      this.isAccepted = !connector.permissions.note(probe[0], reply) && !refusal
+      if (refusal) this.#onRefused(refusal)
+      else obstacles.setRefusal(undefined)
+      return refusal !== undefined
+    }
+    return { data: encodeCommand(probe), read }
   }
 }

@@ -21,6 +21,8 @@ export interface CountRequest {
   readonly client: NodeClient
   /** Whether the last count fell short. */
   readonly isUrgent: boolean
+  /** When the client last connected to the same master again, if its user cannot tell whether that has restarted. */
+  readonly reconnectedAt: number
 }
 
 /**
@@ -80,30 +82,33 @@ export class ReplicationMonitor {
 
   /** Counts the master's online replicas that have acknowledged `offset`. */
   count(connected: readonly ConnectedReplica[], offset: number, request: CountRequest): Count {
-    const { count, client, isUrgent } = request
+    const { count, client, isUrgent, reconnectedAt } = request
     const standings = standingsOf(this.replicas, connected, (address: Address) =>
       this.#selfReports.of(address, client, isUrgent),
     )
     const hasWrite = (replica: Standing): boolean => (replica.offset ?? -1) >= offset
-    return countReplicas(count, standings, hasWrite, this.#mayBeReplaced)
+    return countReplicas(count, standings, hasWrite, this.#mayBeReplaced(reconnectedAt))
   }
 
   /** The number of replicas that a write needs if the user cannot tell which of them have it. */
-  requiredUnidentified(count: ReplicaCount): number {
+  requiredUnidentified(count: ReplicaCount, reconnectedAt: number): number {
     const { replicas } = this
-    const eligible = this.#mayBeReplaced ? standingsOf(replicas, [], () => NOT_ASKED).filter(isEligible) : []
+    const eligible = this.#mayBeReplaced(reconnectedAt)
+      ? standingsOf(replicas, [], () => NOT_ASKED).filter(isEligible)
+      : []
     return Math.max(replicasFor(count, replicas), eligible.length)
   }
 
-  get #mayBeReplaced(): boolean {
+  #mayBeReplaced(reconnectedAt: number): boolean {
     const { isMasterSuspected, isFailingOver } = this.#parts.state
-    return isMasterSuspected || isFailingOver || this.#hasJustRestarted()
+    return isMasterSuspected || isFailingOver || this.#hasJustRestarted(reconnectedAt)
   }
 
   /** A failover can still begin then, and it promotes a replica that has not resynced, because that has the highest offset. */
-  #hasJustRestarted(): boolean {
+  #hasJustRestarted(reconnectedAt: number): boolean {
     const { state, clock } = this.#parts
     const master = state.facts.sightings.restartedMaster
-    return master !== undefined && sameAddress(master.address, state.master) && clock.now() < master.at + RESTART_MS
+    const at = master && sameAddress(master.address, state.master) ? Math.max(master.at, reconnectedAt) : reconnectedAt
+    return clock.now() < at + RESTART_MS
   }
 }

@@ -1,7 +1,8 @@
-import { sameAddress } from '../base/address.js'
+import { type Address, sameAddress } from '../base/address.js'
 import type { Clock } from '../base/clock.js'
 import { warnOnce } from '../base/warn.js'
 import type { ReplicaCount } from '../options/once.js'
+import type { ServerDescription } from '../server/description.js'
 import { parseInfo } from '../server/info.js'
 import { UserPermissions } from '../server/permissions.js'
 import {
@@ -89,6 +90,8 @@ export class ReplicaCounter {
   #catchUp: CatchUp | undefined
   /** The end of the last round, if its WAIT has confirmed its writes. */
   #lastRole: { readonly role: MasterRole; readonly at: number } | undefined
+  #master: Address | undefined
+  #reconnectedAt = Number.NEGATIVE_INFINITY
 
   constructor(client: CountingClient | undefined, clock: Clock) {
     this.#client = client
@@ -97,6 +100,13 @@ export class ReplicaCounter {
 
   get permissions(): UserPermissions {
     return this.#client?.permissions ?? this.#ownPermissions
+  }
+
+  /** Without INFO, a new connection to the same address may have reached a master that has restarted. */
+  connected(server: ServerDescription | undefined): void {
+    const isUnknown = server !== undefined && !server.runId && sameAddress(server.address, this.#master)
+    this.#reconnectedAt = isUnknown ? this.#clock.now() : Number.NEGATIVE_INFINITY
+    this.#master = server?.address
   }
 
   /** Whether a round tells the replicas apart, and finds the offset of its writes. */
@@ -131,7 +141,8 @@ export class ReplicaCounter {
       if (this.#client) warnWithoutRole()
       const reached = Number(reply)
       const isEverywhere = (): boolean => reached >= this.#known.filter(({ isGone }) => !isGone).length
-      const required = this.#client?.watch.replication.requiredUnidentified(count) ?? replicasFor(count, [])
+      const required =
+        this.#client?.watch.replication.requiredUnidentified(count, this.#reconnectedAt) ?? replicasFor(count, [])
       const result = this.#unlessPartitioned({ required, reached }, isEverywhere)
       // This WAIT has returned before the other replicas could acknowledge, so nothing shows yet that they are stuck.
       const isCatchingUp = result.isVouchedFor !== undefined && reached >= wanted
@@ -223,7 +234,7 @@ export class ReplicaCounter {
     const client = this.#client
     if (!client)
       return { required: replicasFor(count, []), reached: connected.filter((one) => one.offset >= offset).length }
-    const request = { count, client, isUrgent: this.#shortAt.has(count) }
+    const request = { count, client, isUrgent: this.#shortAt.has(count), reconnectedAt: this.#reconnectedAt }
     const { replication } = client.watch
     const isEverywhere = (): boolean => replication.confirmedOffset(connected) >= offset
     return this.#unlessPartitioned(replication.count(connected, offset, request), isEverywhere)

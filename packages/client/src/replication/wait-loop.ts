@@ -69,6 +69,11 @@ export class WaitLoop {
     return this.#marks.find((mark) => mark.ticket >= ticket)?.count
   }
 
+  /** The earliest offset that is known to cover an unconfirmed ticket. */
+  offsetOf(ticket: number): number | undefined {
+    return this.#marks.find((mark) => mark.ticket >= ticket)?.offset
+  }
+
   /** The next round goes to another connection, where the earlier rounds mean nothing. */
   restart(): void {
     this.#marks = []

@@ -72,11 +72,6 @@ export class Sightings {
       this.restartedMaster = { address, at: this.#clock.now() }
   }
 
-  /** A client has connected to the same master again, and its user may not ask whether that is still the same process. */
-  mayHaveRestarted(address: Address): void {
-    this.restartedMaster = { address, at: this.#clock.now() }
-  }
-
   #latestAt(address: Address): Sighting | undefined {
     return this.all.findLast((each) => sameAddress(each.address, address))
   }

@@ -1,12 +1,10 @@
 import { within } from '../base/within.js'
-import { EMPTY_SCRIPT } from '../commands/scripts.js'
 import { PROBE_KEY } from '../connection/liveness.js'
 import { internalCommand, record } from '../delivery/history.js'
 import type { DeliveryOptions } from '../delivery/options.js'
 import { type Refusal, refusalOf } from '../delivery/refusal.js'
+import { EMPTY_SCRIPT, probeFor, refusalInProbe } from '../delivery/refusal-probe.js'
 import type { Sendable } from '../ioredis/command.js'
-import { serverOf } from '../server/description.js'
-import { parseInfo } from '../server/info.js'
 import { askOnce } from '../server/role.js'
 
 /** A sentinel closes all client connections of a node that it reconfigures, which can hit the one that asks. */
@@ -24,12 +22,6 @@ export const mayWaitForReplicas = (
   since: number,
 ): boolean => connector.watch.replication.resync.allowsWaiting(connector, clock.now() - since, failover.fenceTimeoutMs)
 
-/** On Redis 6.2, a script can write although the master refuses other writes for lack of replicas. */
-export const scriptsIgnoreReplicas = (socket: object | undefined): boolean => {
-  const server = serverOf(socket)
-  return server?.version !== undefined && !server.abilities.hasStrictScripts
-}
-
 /**
  * Resolves with the error with which the connected node refuses writes, if it does and can be asked. It uses another
  * connection, because the client's own may be inside a MULTI.
@@ -40,14 +32,12 @@ export const askForRefusal = async ({
 }: Pick<DeliveryOptions, 'redis' | 'connector'>): Promise<string | undefined> => {
   const { target, watch, permissions } = connector
   for (let attempt = 0; attempt < ATTEMPTS && target && connector.target === target; attempt++) {
-    const name = permissions.allows('eval') && !scriptsIgnoreReplicas(redis.socket) ? 'eval' : 'info'
-    if (!permissions.allows(name)) break
-    const command = name === 'eval' ? ['EVAL', EMPTY_SCRIPT, '0'] : ['INFO', 'replication']
-    const inspection = await watch.inspector.ask(connector.endpoint(target), [command], 0, permissions)
+    const probe = probeFor(permissions, redis.socket)
+    if (!probe) break
+    const inspection = await watch.inspector.ask(connector.endpoint(target), [probe], 0, permissions)
     const reply = inspection?.replies[0]
-    if (reply === undefined || permissions.note(name, reply)) continue
-    if (reply instanceof Error) return refusalOf(reply) && reply.message
-    return parseInfo(reply).min_slaves_good_slaves === '0' ? 'NOREPLICAS' : undefined
+    if (reply === undefined || permissions.note(probe[0], reply)) continue
+    return refusalInProbe(reply)?.message
   }
   return undefined
 }

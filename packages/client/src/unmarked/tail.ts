@@ -5,15 +5,12 @@ import { mayHideRefusal } from '../commands/scripts.js'
 import { specOf } from '../commands/spec.js'
 import { scriptMayHavePublished } from '../delivery/published.js'
 import type { Refusal } from '../delivery/refusal.js'
-import type { Refused } from '../delivery/retries.js'
+import type { Refused, SampledItem } from '../delivery/retries.js'
 import type { Item, Sendable } from '../ioredis/command.js'
 import { PendingScripts, type ScriptSources, sourceOf } from '../server/loaded-scripts.js'
 import { keysUsedBy } from '../session/ordering.js'
 import { membersOf, type Transaction, transactionOf } from '../session/transactions.js'
 import { IMPACTS, type Impact } from './plan.js'
-
-/** A command in flight. If a ROLE follows it on the wire, it gets the master's offset and number of replicas from that reply. */
-export type SampledItem = Item & { offsetBehind?: number; replicasBehind?: number }
 
 /** A command of the tail, with its reply once that has arrived. */
 export interface Entry {

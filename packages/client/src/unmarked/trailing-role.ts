@@ -2,6 +2,7 @@ import type { Clock } from '../base/clock.js'
 import { reading } from '../base/reading.js'
 import { specOf } from '../commands/spec.js'
 import type { TopologyConnector } from '../connection/connector.js'
+import type { SampledItem } from '../delivery/retries.js'
 import type { Adapter } from '../ioredis/adapter.js'
 import type { Sendable } from '../ioredis/command.js'
 import type { Send, Status } from '../ioredis/stage.js'
@@ -10,7 +11,6 @@ import { type MasterRole, parseMasterRole } from '../server/replication.js'
 import { membershipOf } from '../session/transactions.js'
 import { mayChange } from '../writes/change.js'
 import type { OwnSamples } from '../writes/tracker.js'
-import type { SampledItem } from './tail.js'
 
 const ROLE = encodeCommand(['ROLE'])
 

@@ -122,13 +122,31 @@ describe('without the marker', () => {
 
   const CATCHING = "redis.pcall('rpush', KEYS[1], 'x') return redis.call('llen', KEYS[1])"
 
-  it('a script that catches errors waits for a master that refuses writes', async () => {
+  it.each([OWN_KEYS, `${OWN_KEYS} -eval`])(
+    'a script that catches errors waits for a master that refuses writes: %s',
+    async (rules) => {
+      const redis = await userWith(rules)
+      const sha = String(await stage.ask('SCRIPT', 'LOAD', CATCHING))
+      await stage.cluster.pause(stage.cluster.replicas[0])
+      await stage.ask('CONFIG', 'SET', 'min-replicas-max-lag', 1)
+      await stage.ask('CONFIG', 'SET', 'min-replicas-to-write', 1)
+      await stage.until('the replica to lag', async () =>
+        /good_slaves:0/.test(String(await stage.ask('INFO', 'replication'))),
+      )
+      const length = result(redis.evalsha(sha, 1, 'app:l'))
+      await stage.until('a refusal', () => redis.stats().refused)
+      await stage.ask('CONFIG', 'SET', 'min-replicas-max-lag', 10)
+      await stage.cluster.resume(stage.cluster.replicas[0])
+      expect(await length).toBe(1)
+    },
+  )
+
+  it('disconnect() ends the wait of a pop, which has then taken nothing', async () => {
     const redis = await userWith(OWN_KEYS)
-    await stage.ask('CONFIG', 'SET', 'min-replicas-to-write', 2)
-    const length = result(redis.eval(CATCHING, 1, 'app:l'))
-    await stage.until('a refusal', () => redis.stats().refused)
-    await stage.ask('CONFIG', 'SET', 'min-replicas-to-write', 0)
-    expect(await length).toBe(1)
+    const job = result(redis.blpop('app:q', 0))
+    await stage.blocked()
+    redis.disconnect()
+    expect(await job).toBe('Connection not-executed')
   })
 
   it.each<[string, (redis: Redis) => Promise<unknown>]>([
@@ -179,4 +197,16 @@ it('a planned failover on servers without PEXPIRE loses, repeats and rejects not
   await Promise.all(writers)
   expect(await redis.lrange('ids', 0, -1)).toEqual(times(count, String))
   expect(await cluster.command(cluster.master, 'DBSIZE')).toBe(1)
+})
+
+it('a planned failover without the marker delivers the pops whose confirmation is late', async () => {
+  const config = { 'rename-command': 'PEXPIRE ""' }
+  await using cluster = await startLocal({ replicas: 1, sentinels: 3, network: 'proxied', config })
+  await using redis = new Redis(optionsFor(cluster, DEFAULT_MODE))
+  await redis.rpush('jobs', 'first', 'second')
+  // The replica gets the pops at once, and its answer comes after the failover has begun.
+  await cluster.delay(cluster.replicas[0], cluster.master, 900)
+  const jobs = results([redis.lpop('jobs'), redis.lpop('jobs')])
+  await failOver(cluster, redis)
+  expect(await jobs).toEqual(['first', 'second'])
 })
