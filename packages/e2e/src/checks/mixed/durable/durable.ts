@@ -102,11 +102,13 @@ export const judgeDurable = (
         : lost
             .filter((call) => !unprotected.includes(call))
             .map((call) => `durable write lost: ${describeWrite(call)}`),
-      droppedElements: mayLose
-        ? []
-        : droppedElements(recording).map(
-            ({ value }) => `queue element ${value} was popped, but no consumer received it`,
-          ),
+      // Without a marker, a waiting pop is retried as with `durable: false`, and the rule for that client applies.
+      droppedElements:
+        mayLose || recording.run.cluster?.denies === 'marker'
+          ? []
+          : droppedElements(recording).map(
+              ({ value }) => `queue element ${value} was popped, but no consumer received it`,
+            ),
       givenUp: givenUp(recording, mayLose ? rejected.filter((call) => !followsFromLoss(call)) : rejected, durability),
       wrongReplies: wrongReplies(recording),
       staleReads: mayLose ? [] : staleReads(recording),
