@@ -45,14 +45,16 @@ const isUnmarkedPop = ({ run }: Recording, { traffic }: Call): boolean =>
 const hasStalledTwice = (recording: Recording, call: Rejected): boolean =>
   call.traffic === 'eval' && call.settled.message.includes('stopped replying') && replacedDuring(recording, call) >= 2
 
-/** The method `durable()` waits by itself for a write that went on without a replica, so no marker repeats that after a failover. */
-const hasOutlivedWaiver = (recording: Recording, call: Rejected): boolean =>
-  call.settled.code === 'DURABILITY_NOT_REACHED' &&
-  replacedDuring(recording, call) > 0 &&
-  wasReducedAt(recording, call.settled.at)
-
 /** A failover that may lose writes can also lose a new process's marker or consumer group. */
 const followsFromLoss = ({ settled }: Rejected): boolean => /marker key is missing|^NOGROUP /.test(settled.message)
+
+/**
+ * A master that went on without a replica has been replaced. The next one lacks a marker or group that was created meanwhile, and no marker
+ * repeats a write for which the method `durable()` has been waiting by itself.
+ */
+const hasOutlivedWaiver = (recording: Recording, call: Rejected): boolean =>
+  (followsFromLoss(call) || (call.settled.code === 'DURABILITY_NOT_REACHED' && replacedDuring(recording, call) > 0)) &&
+  wasReducedAt(recording, call.settled.at)
 
 /** A call may end uncertain, or at its limit, only if it waited for as long as it could and the cluster had not recovered. */
 const givenUp = (recording: Recording, rejected: readonly Rejected[], { timeoutMs }: Durability): readonly string[] => {
