@@ -22,7 +22,7 @@ export const SIMULATED_DEFECTS: readonly SimulatedDefect[] = [
   },
   {
     name: 'the default goes on without a replica, and does not say so',
-    class: 'isolated',
+    class: 'single',
     flags: ['--durable', 'preferred'],
     found: /durable write lost/,
     changes: [{ file: 'durable/rounds.js', replace: 'this.#parts.protection.setWaiver(reason);', by: ';' }],
