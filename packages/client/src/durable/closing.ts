@@ -42,7 +42,9 @@ export class Closing {
   /** Whether there is nothing more to wait for. */
   get isDrained(): boolean {
     const { backlog, obstacles, rounds, clock, isPreferred } = this.#parts
-    if (this.#sender.isBlocked || backlog.first?.restriction === 'must-block') return true
+    // CLIENT UNBLOCK would end a WAIT that is ahead of the pop.
+    if (this.#sender.isBlocked) return rounds.owed === 0
+    if (backlog.first?.restriction === 'must-block') return true
     // Only a lack of replicas is waited out. The default then ends it with a waiver.
     if (obstacles.since !== undefined && obstacles.since !== rounds.shortage?.since) return true
     const since = Math.max(rounds.shortage?.since ?? Number.POSITIVE_INFINITY, Number(this.since))

@@ -49,6 +49,7 @@ describe('explore --simulate', { timeout: 900_000 }, () => {
     ['a worker without a marker disconnects as its job arrives', '1090001001 --durable preferred'],
     ['the master of a user without INFO restarts at once', '1090001371 --durable preferred --hooks'],
     ['a user without WAIT starts in a partition', '1090002388 --durable preferred --hooks'],
+    ['a worker disconnects while a WAIT is ahead of its pop', '1090030717 --durable preferred'],
     ['a process that is closing loses its master', '1090002090 --durable preferred'],
   ])('passes when %s', async ([, args]) => {
     expect(await explore('--simulate', '--seeds', ...args.split(' '))).toContain('1 of 1 schedules passed')
