@@ -209,13 +209,16 @@ export class Chain {
     const { wire, rounds, recorder, obstacles } = this.#parts
     const { permissions } = this.#parts.connector
     let busy: Error | undefined
-    const server = serverOf(redis.socket)?.replication
+    const { replication: server, runId } = serverOf(redis.socket) ?? {}
     const history = server?.history
     if (!this.#hasReset)
-      oldConnections.opened({ wire, marker, permissions, history, isWatching: session.isWatchedOnServer }, (error) => {
-        busy = error
-        this.#hasReset = false
-      })
+      oldConnections.opened(
+        { wire, marker, permissions, history, runId, isWatching: session.isWatchedOnServer },
+        (error) => {
+          busy = error
+          this.#hasReset = false
+        },
+      )
     // A user without WAIT has to pass `ReadCheck` with its first write too.
     if (!this.#hasReset && isPreferred && permissions.allows('wait'))
       wire.request(encode('wait', 0, 1), 1, ([reply]) => permissions.note('wait', reply))

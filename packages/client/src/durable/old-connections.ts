@@ -8,6 +8,7 @@ import type { Wire } from './wire.js'
 interface Identity {
   readonly id: string
   readonly address: string
+  readonly runId: string | undefined
 }
 
 interface NewConnection {
@@ -16,6 +17,8 @@ interface NewConnection {
   readonly permissions: UserPermissions
   /** The replication ID of its master. */
   readonly history: string | undefined
+  /** The run ID of its server, if the user may read that. */
+  readonly runId: string | undefined
   /** Whether the application's WATCH stands on it. */
   readonly isWatching: boolean
 }
@@ -34,14 +37,18 @@ export class OldConnections {
   }
 
   /** After `onBusy`, this has to be called again. */
-  opened({ wire, marker, permissions, history, isWatching }: NewConnection, onBusy: (error: Error) => void): void {
+  opened(
+    { wire, marker, permissions, history, runId, isWatching }: NewConnection,
+    onBusy: (error: Error) => void,
+  ): void {
     this.#current = undefined
     if (!permissions.allows('client|info')) return
     const lost = [...this.#lost]
     let busy: unknown
-    for (const [{ id, address }, pop] of lost) {
+    for (const [{ id, address, runId: itsRunId }, pop] of lost) {
       const kill = (): void => {
-        if (!permissions.allows('client|kill')) return
+        // Another server has no such connection, and the shipped user would leave a denial in its ACL LOG.
+        if (!permissions.allows('client|kill') || (runId && itsRunId && runId !== itsRunId)) return
         const command = encode('client', 'kill', 'id', id, 'addr', address)
         wire.request(command, 1, ([reply]) => {
           permissions.note('client|kill', reply)
@@ -59,7 +66,7 @@ export class OldConnections {
     wire.request(encode('client', 'info'), 1, ([reply]) => {
       permissions.note('client|info', reply)
       const [, id, address] = /^id=(\d+) addr=(\S+)/.exec(String(reply)) ?? []
-      this.#current = id && address ? { id, address } : undefined
+      this.#current = id && address ? { id, address, runId } : undefined
       if (isBusy(reply)) busy = reply
       if (busy) onBusy(busy as Error)
       else for (const [identity] of lost) this.#lost.delete(identity)

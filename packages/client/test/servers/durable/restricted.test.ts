@@ -210,3 +210,19 @@ it('a planned failover without the marker delivers the pops whose confirmation i
   await failOver(cluster, redis)
   expect(await jobs).toEqual(['first', 'second'])
 })
+
+it('a new master is not asked to kill a connection that the old one had', async () => {
+  await using cluster = await startLocal({ replicas: 2, sentinels: 3, downAfterMs: 1500 })
+  for (const node of cluster.nodes)
+    await cluster.command(node, 'ACL', 'SETUSER', 'app', 'on', '>secret', '~*', '&*', '+@all', '-client|kill')
+  await using redis = new Redis(optionsFor(cluster, { ...DEFAULT_MODE, username: 'app', password: 'secret' }))
+  errorsOf(redis)
+  await redis.set('k', 0)
+  await cluster.pause(cluster.master)
+  // A value of this size goes in a transaction, which the marker cannot always stop.
+  expect(await result(redis.set('k', Buffer.alloc(2 ** 21)))).toBe('OK')
+  const logs = await Promise.all(
+    cluster.nodes.filter(({ state }) => state !== 'paused').map((node) => cluster.command(node, 'ACL', 'LOG')),
+  )
+  expect(logs).toEqual([[], []])
+})
