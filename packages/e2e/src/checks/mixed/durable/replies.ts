@@ -1,5 +1,6 @@
 import type { Call } from '../../../recording/format.js'
 import { isAcknowledged, type Rule } from '../../../recording/read.js'
+import { wasReducedAt } from './conditions.js'
 
 /** Lists that only grow, so that RPUSH returns the position of its element. */
 const PUSHES: readonly Call['traffic'][] = ['burst', 'pipeline', 'multi', 'watch', 'eval', 'durable']
@@ -19,10 +20,11 @@ export const wrongReplies: Rule = ({ calls, final }) => {
 }
 
 /** Where no write may be lost, a read finds the client's own write on whichever master serves it. */
-export const staleReads: Rule = ({ calls }) => {
+export const staleReads: Rule = (recording) => {
   const written = new Map<string, number>()
-  return calls.filter(isAcknowledged).flatMap(({ traffic, id, key, settled: { answer } }) => {
-    if (traffic === 'overwrite') written.set(key, id)
+  return recording.calls.filter(isAcknowledged).flatMap(({ traffic, id, key, settled: { answer, at } }) => {
+    // Under reduced protection a write may be lost, which the final data does not show once its key has been overwritten.
+    if (traffic === 'overwrite' && !wasReducedAt(recording, at)) written.set(key, id)
     const own = written.get(key) ?? 0
     return traffic === 'read' && Number(answer) < own ? [`read ${id} found ${answer}, after ${own} was confirmed`] : []
   })
