@@ -64,7 +64,7 @@ export const FAULTS: readonly Fault[] = [
       {
         file: 'reads/read-router.js',
         replace: 'read.route = { demand, database,',
-        by: 'read.route = { demand, database: { get index() { return client.condition?.select ?? 0 } },',
+        by: 'const { client } = this.#parts; read.route = { demand, database: { get index() { return client.condition?.select ?? 0 } },',
       },
     ],
   },
@@ -78,18 +78,12 @@ export const FAULTS: readonly Fault[] = [
     ],
   },
   {
-    name: 'scripts share a transaction, and with it one TIME',
+    name: 'scripts share a batch, and with it one TIME',
     mode: 'faults',
     through: 'cut',
     needsNewestRedis: true,
     found: /^ {2}at .*redis\.call\('time'\).*\n {2}client .*value: '?1.*\n {2}ioredis .*value: '?0/m,
-    changes: [
-      {
-        file: 'durable/batching.js',
-        replace: "return name === 'set' &&",
-        by: "return name === 'eval' ? 'fast' : name === 'set' &&",
-      },
-    ],
+    changes: [{ file: 'durable/scripts.js', replace: 'isBatchable: ', by: 'isBatchable: true || ' }],
   },
   {
     name: 'a batch hides a push from a blocked consumer',
