@@ -18,8 +18,8 @@ afterAll(() => stage?.close())
 
 const login = (username: string): Options => ({ username, password: 'secret' })
 
-const BUSY = `local function now() local t = redis.call('time') return t[1] * 1000 + t[2] / 1000 end
-  local stop = now() + 400 while now() < stop do end`
+// It counts to about 400 ms, because TIME stands still within a script on newer servers.
+const BUSY = 'for i = 1, 1e8 do end'
 
 const lengthIn = async (database: number): Promise<unknown> =>
   stage.ask('EVAL', `redis.call('select', ${database}) return redis.call('llen', 'app:l')`, 0)
