@@ -17,10 +17,4 @@ rmSync(fresh, { recursive: true, force: true })
 runQuietly('node', [join(root, 'packages/manifests/dist/cli/main.js'), 'render', '--chart', fresh], { env })
 rmSync(folder, { recursive: true, force: true })
 renameSync(fresh, folder)
-
-// Users copy examples/compose to their machines, so it has its own copy of the scripts too.
-const { copyScripts, shippedScripts } = await import('../packages/e2e/dist/clusters/local/server-scripts.js')
-const scripts = join(root, 'examples/compose/scripts')
-rmSync(scripts, { recursive: true, force: true })
-await copyScripts(shippedScripts(), scripts)
-console.log("Wrote the manual's ACL rules, the shared settings, charts/switchmaster and examples/compose/scripts.")
+console.log("Wrote the manual's ACL rules, the shared settings and charts/switchmaster.")

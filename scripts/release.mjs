@@ -1,5 +1,5 @@
 import { existsSync, readFileSync, rmSync } from 'node:fs'
-import { join, relative } from 'node:path'
+import { dirname, join, relative } from 'node:path'
 import { additionsTo, writeFiles } from './packages/additions.mjs'
 import { placeOf, withPlace } from './packages/place.mjs'
 import { published } from './packages/published.mjs'
@@ -15,12 +15,15 @@ if (!place) {
   process.exit(1)
 }
 
+/** The outermost folder or file that writing `path` would create. */
+const firstMissing = (path) => (existsSync(dirname(path)) ? path : firstMissing(dirname(path)))
+
 const env = setUp(toolchain, workspace, build)
 const changes = published().map(({ folder, manifest }) => {
   const placed = `${JSON.stringify(withPlace(manifest, place, relative(root, folder)), null, 2)}\n`
   const files = additionsTo(relative(root, folder)).set('package.json', placed)
   const own = [...files.keys()].filter((path) => existsSync(join(folder, path)))
-  const added = [...files.keys()].map((path) => join(folder, path.split('/')[0])).filter((path) => !existsSync(path))
+  const added = [...files.keys()].filter((path) => !own.includes(path)).map((path) => firstMissing(join(folder, path)))
   return { folder, files, added, before: own.map((path) => [path, readFileSync(join(folder, path))]) }
 })
 const summary = join(root, 'pnpm-publish-summary.json')

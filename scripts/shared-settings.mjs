@@ -2,19 +2,19 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { root } from './setup/paths.mjs'
 
-const SOURCE = 'packages/manifests/kustomize/base/defaults.conf'
+const SOURCE = 'server/redis.conf'
 
-/** These files take some of their settings from the pods' defaults. */
+/** These files take some of their settings from that file. */
 export const DERIVED_CONFS = [
+  'packages/manifests/kustomize/base/defaults.conf',
   'packages/manifests/kustomize/components/cache/defaults.conf',
-  'examples/compose/redis.conf',
 ].map((file) => join(root, file))
 
 /** A section runs from its heading to the next empty line. */
 const SECTION = /^# --- (.+) ---\n(?:.+\n)*/gm
 
 /**
- * Replaces each section of a configuration with that of the pods' defaults.
+ * Replaces each section of a configuration with that of the shipped redis.conf.
  * @param {string} text
  * @returns {string}
  */

@@ -6,7 +6,7 @@ import { root } from './setup/paths.mjs'
 
 export const SECURITY_PAGE = join(root, 'docs/security.md')
 
-const USERS = join(root, 'packages/manifests/kustomize/base/scripts/users.sh')
+const USERS = join(root, 'server/scripts/users.sh')
 
 /** The page shows the rules of its own example for a further user. */
 const EXAMPLE = /^redis billing .*/m

@@ -7,7 +7,7 @@ const ROOT = fileURLToPath(new URL('../..', import.meta.url))
 const isFolder = (path) => statSync(join(ROOT, path), { throwIfNoEntry: false })?.isDirectory() ?? false
 
 /** The files that the site serves as they are. They keep their path in the repository, where the development server finds them too. */
-const DOWNLOADS = globSync(['docs/benchmarks/*.json', 'examples/compose/**/*.{conf,service,sh,yaml}'], { cwd: ROOT })
+const DOWNLOADS = globSync(['docs/benchmarks/*.json', 'server/**/*.{conf,service,sh,yaml}'], { cwd: ROOT })
 
 // VitePress takes a link with an unknown extension for a page.
 process.env.VITE_EXTRA_EXTENSIONS = 'service,sh'

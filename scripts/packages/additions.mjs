@@ -1,4 +1,5 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
+import { createRequire } from 'node:module'
 import { dirname, join, posix } from 'node:path'
 import { root } from '../setup/paths.mjs'
 
@@ -15,13 +16,9 @@ const MANUAL = [
 
 /** Someone who has tried Compose in the clone has an `.env` with passwords there, so the names are selected. */
 const SERVER = [
-  [
-    'examples/compose',
-    'server',
-    /^(\.gitattributes|compose\.yaml|users|(backup|configure)\.sh|(redis|sentinel)\.conf)$/,
-  ],
-  ['examples/compose/scripts', 'server/scripts', /\.(sh|txt)$/],
-  ['examples/compose/systemd', 'server/systemd', /^switchmaster-/],
+  ['server', 'server', /^(\.gitattributes|compose\.yaml|users|(backup|configure)\.sh|(redis|sentinel)\.conf)$/],
+  ['server/scripts', 'server/scripts', /\.(sh|txt|yaml)$/],
+  ['server/systemd', 'server/systemd', /^switchmaster-/],
   ['packages/manifests/kustomize/components/metrics', 'server', /^(alerts\.yaml|dashboard\.json)$/],
 ]
 
@@ -63,6 +60,12 @@ function ownPathsOf(folder) {
     .flatMap(withContents)
 }
 
+/** The base of a checkout refers to `server/scripts`. The package's own renderer knows what a complete base looks like. */
+function completeBase() {
+  const { readManifests } = createRequire(import.meta.url)('../../packages/manifests/dist/render/manifests-folder.js')
+  return [...readManifests()].flatMap(([path, text]) => (path.startsWith('base/') ? [[`kustomize/${path}`, text]] : []))
+}
+
 /** The files to add to a package or to replace in it, by their paths there. `folder` is its path from the repository's root. */
 export function additionsTo(folder) {
   const rows = ['.', 'packages/client'].includes(folder) ? [...MANUAL, ...SERVER] : MANUAL
@@ -75,7 +78,8 @@ export function additionsTo(folder) {
     return isPage(source) ? relinked(text, source, places) : text
   }
   const files = [...own.filter(([source]) => isPage(source)), ...copies]
-  return new Map(files.map(([source, path]) => [path, contentsOf(source)]))
+  const base = folder === 'packages/manifests' ? completeBase() : []
+  return new Map([...files.map(([source, path]) => [path, contentsOf(source)]), ...base])
 }
 
 /** Writes pairs of a path and its contents below `folder`. Sentinel refuses to start with a hook that is not executable. */

@@ -5,12 +5,12 @@ const README = 'packages/client/README.md'
 const places = new Map([
   [README, 'README.md'],
   ['docs/start.md', 'docs/start.md'],
-  ['examples/compose', 'server'],
+  ['server', 'server'],
 ])
 
 it.each([
   [README, '[the\ntutorial](../../docs/start.md#install)', '[the\ntutorial](docs/start.md#install)'],
-  ['docs/start.md', '[files](../examples/compose/)', '[files](../server)'],
+  ['docs/start.md', '[files](../server/)', '[files](../server)'],
   ['docs/start.md', '[results](benchmarks/local.json)', 'results (`docs/benchmarks/local.json` in the repository)'],
 ])('in a package, a link of %s such as %j becomes %j', (page, text, expected) => {
   expect(relinked(text, page, places)).toBe(expected)

@@ -6,7 +6,7 @@ import { readFlags } from '../../packages/manifests/src/cli/flags.ts'
 import { buildKustomization } from '../../packages/manifests/src/kustomize/build.ts'
 import { parseDocuments } from '../../packages/manifests/src/kustomize/documents.ts'
 import { knownOverlays } from '../../packages/manifests/src/options/overlays.ts'
-import { manifestsFolder, readFolder } from '../../packages/manifests/src/render/manifests-folder.ts'
+import { readManifests } from '../../packages/manifests/src/render/manifests-folder.ts'
 import { root } from '../setup/paths.mjs'
 import { markdown } from './markdown.mjs'
 
@@ -17,7 +17,7 @@ const found = (what) => [...new Set([...pages.matchAll(what)].map(([, part = '']
 const shell = found(/^ *```sh\n(.*?)^ *```/gms)
 const yaml = found(/^ *```yaml\n(.*?)^ *```/gms)
 
-const files = readFolder(manifestsFolder())
+const files = readManifests()
 
 it.each(shell)('a shell can read %j', (input) => {
   expect(spawnSync('sh', ['-n'], { input, encoding: 'utf8' }).stderr).toBe('')

@@ -31,7 +31,7 @@ it('every command that doctor or the manual recommends sets the value that the m
   expect(recommended.filter(({ name, value }) => value !== installed.get(name))).toEqual([])
 })
 
-it.each(DERIVED_CONFS)('%s has the sections of the manifests; npm run chart writes them', (file) => {
+it.each(DERIVED_CONFS)('%s has the sections of server/redis.conf; npm run chart writes them', (file) => {
   const text = readFileSync(file, 'utf8')
   const edited = text.replace('repl-timeout 20', 'repl-timeout 21')
   expect(edited).not.toBe(text)

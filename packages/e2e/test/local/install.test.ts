@@ -169,7 +169,7 @@ describe('installed outside the checkout: from git, and from the tarballs with e
     const cwd = join(base, way, 'server')
     await sh('cp -r node_modules/@switchmaster/client/server .', join(base, way))
     // npm leaves out or renames a .gitignore.
-    await sh(`diff -r -x .gitignore -x alerts.yaml -x dashboard.json . ${base}/clone/examples/compose`, cwd)
+    await sh(`diff -r -x .gitignore -x alerts.yaml -x dashboard.json . ${base}/clone/server`, cwd)
     for (const name of ['alerts.yaml', 'dashboard.json'])
       await sh(`diff ${name} ${ROOT}/packages/manifests/kustomize/components/metrics`, cwd)
     expect(await sh(`find . -name '*.sh' ! -perm -100`, cwd)).toBe('')

@@ -1,9 +1,8 @@
-import { realpathSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { buildKustomization } from '../kustomize/build.js'
 import type { Files } from '../kustomize/files.js'
 import { splitImage } from '../kustomize/images.js'
-import { manifestsFolder, readFolder } from '../render/manifests-folder.js'
+import { readFolder, readManifests } from '../render/manifests-folder.js'
 import { toYaml } from '../yaml.js'
 import { bitnamiPage } from './bitnami-page.js'
 import { RENAMED } from './bitnami-values.js'
@@ -48,7 +47,7 @@ const copiedFiles = (): [string, string][] =>
 
 /** Returns the Helm chart as the text of each file by its path. Its templates yield the same objects as `render`. */
 export const chart = (version: string): Files => {
-  const source = readFolder(realpathSync(manifestsFolder()))
+  const source = readManifests()
   const objects = ['backup', 'metrics', 'tls', 'ha-zones'].flatMap((name) =>
     buildKustomization(source, `overlays/${name}`),
   )

@@ -11,7 +11,7 @@ import { INSTANCE } from '../options/own-labels.js'
 import { passwordSource } from '../options/password-source.js'
 import { toYaml, toYamlDocuments } from '../yaml.js'
 import { imagesFor, patchesFor, secretFor } from './changes.js'
-import { manifestsFolder, readFolder } from './manifests-folder.js'
+import { manifestsFolder, readManifests } from './manifests-folder.js'
 import { missingServices } from './per-pod-services.js'
 
 const API_VERSION = 'kustomize.config.k8s.io/v1beta1'
@@ -99,5 +99,5 @@ export const writeKustomization = (options: RenderOptions, files: Files, to: str
 export const kustomization = (options: RenderOptions, folder: string): ReadonlyMap<string, string> => {
   const manifests = realpathSync(manifestsFolder())
   const to = relative(resolve(folder), manifests).split(sep).join('/')
-  return writeKustomization(options, readFolder(manifests), to)
+  return writeKustomization(options, readManifests(), to)
 }

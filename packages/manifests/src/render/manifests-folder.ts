@@ -26,3 +26,19 @@ export const readFolder = (folder: string): Files => {
     )
   }
 }
+
+/** How the base of a checkout refers to the servers' scripts. */
+const SERVER_SCRIPTS = '../../../../server/scripts'
+
+/** Reads the manifests as the package has them, where the servers' scripts are in `base/scripts`. */
+export const readManifests = (): Files => {
+  const files = readFolder(manifestsFolder())
+  const base = files.get('base/kustomization.yaml')
+  if (!base?.includes(SERVER_SCRIPTS)) return files
+  const scripts = [...readFolder(join(manifestsFolder(), 'base', SERVER_SCRIPTS))]
+  return new Map([
+    ...files,
+    ...scripts.map(([name, text]) => [`base/scripts/${name}`, text] as const),
+    ['base/kustomization.yaml', base.replace(SERVER_SCRIPTS, 'scripts')],
+  ])
+}

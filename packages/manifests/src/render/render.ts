@@ -4,7 +4,7 @@ import type { JsonObject } from '../kustomize/json.js'
 import { inOrder } from '../kustomize/order.js'
 import type { RenderOptions } from '../options/options.js'
 import { CLUSTER, writeKustomization } from './kustomization-of.js'
-import { manifestsFolder, readFolder } from './manifests-folder.js'
+import { readManifests } from './manifests-folder.js'
 import { checkNames } from './names.js'
 import type { ManifestObject } from './objects.js'
 import { checkOwnSettings } from './own-settings.js'
@@ -33,4 +33,4 @@ export const renderFiles = (options: RenderOptions, files: Files): JsonObject[] 
  * ```
  */
 export const render = (options: RenderOptions = {}): ManifestObject[] =>
-  renderFiles(options, readFolder(manifestsFolder())) as unknown as ManifestObject[]
+  renderFiles(options, readManifests()) as unknown as ManifestObject[]

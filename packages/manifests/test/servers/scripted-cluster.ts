@@ -19,6 +19,7 @@ import { unassignedPorts } from './unassigned-ports.js'
 
 /** The kustomization that the pods' scripts are part of. */
 export const BASE = fileURLToPath(new URL('../../kustomize/base/', import.meta.url))
+export const SCRIPTS = fileURLToPath(new URL('../../../../server/scripts', import.meta.url))
 const MASTER = 'mymaster'
 
 /** Milliseconds until a server that is gone is taken for dead. */
@@ -106,7 +107,7 @@ export class ScriptedCluster implements AsyncDisposable {
   static async prepare(
     more: Readonly<Record<string, string>> = {},
     password = '',
-    scripts = join(BASE, 'scripts'),
+    scripts = SCRIPTS,
   ): Promise<ScriptedCluster> {
     const folder = mkdtempSync(join(tmpdir(), 'switchmaster-scripts-'))
     const auth = password === '' ? 'none' : 'all'
@@ -157,7 +158,7 @@ export class ScriptedCluster implements AsyncDisposable {
     const podName = `redis-job-${randomBytes(3).toString('hex')}`
     const more = { ...this.#env, ...env, POD_NAME: podName, RUN_DIR: run, BACKUP_DIR: volume }
     try {
-      return await runScript(join(BASE, '../components', script), [], { SCRIPTS: join(BASE, 'scripts'), ...more })
+      return await runScript(join(BASE, '../components', script), [], { SCRIPTS, ...more })
     } finally {
       rmSync(run, { recursive: true, force: true })
     }

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { setTimeout as elapse } from 'node:timers/promises'
 import { expect, onTestFinished, test } from 'vitest'
 import { makeCertificates } from '../../../e2e/src/clusters/certificates.js'
-import { BASE, ScriptedCluster } from './scripted-cluster.js'
+import { SCRIPTS, ScriptedCluster } from './scripted-cluster.js'
 import type { ScriptedPod } from './scripted-pod.js'
 import { logged, restarted, slow } from './waiting.js'
 
@@ -57,7 +57,7 @@ test.each(KINDS)('a sentinel with the wrong %s waits beside slow peers, and one 
 
   // Earlier versions let such a sentinel start: here, a copy of the scripts without the guard does.
   const unguarded = join(folder, 'scripts')
-  cpSync(join(BASE, 'scripts'), unguarded, { recursive: true })
+  cpSync(SCRIPTS, unguarded, { recursive: true })
   appendFileSync(join(unguarded, 'credentials.sh'), 'sentinel_is_admitted() { :; }\n')
   await stranger.kill()
   mark = stranger.output().length

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import { Link } from '../../../e2e/src/clusters/link.js'
 import { type Outcome, runScript } from './run-script.js'
-import { BASE, ScriptedCluster } from './scripted-cluster.js'
+import { BASE, SCRIPTS, ScriptedCluster } from './scripted-cluster.js'
 import type { ScriptedPod } from './scripted-pod.js'
 import { logged } from './waiting.js'
 
@@ -19,8 +19,8 @@ const problemsIn = ({ output }: Outcome): string[] => output.match(/(?<=^PROBLEM
 /** Runs what the pod of `helm test` runs, without retries. */
 const helmTest = ({ config, auth, sentinels }: ScriptedCluster): Promise<Outcome> => {
   const script = join(config, 'helm-test.sh')
-  const parts = ['scripts/write-probe.sh', '../../chart-source/files/test.sh']
-  writeFileSync(script, parts.map((part) => readFileSync(join(BASE, part), 'utf8')).join(''))
+  const parts = [join(SCRIPTS, 'write-probe.sh'), join(BASE, '../../chart-source/files/test.sh')]
+  writeFileSync(script, parts.map((part) => readFileSync(part, 'utf8')).join(''))
   const sentinel = { SENTINEL_HOST: '127.0.0.1', PORT_OF_SENTINELS: String(sentinels[0]?.port) }
   return runScript(script, [], { ...sentinel, AUTH_DIR: auth, MASTER_NAME: 'mymaster', WAIT_SECONDS: '0' })
 }

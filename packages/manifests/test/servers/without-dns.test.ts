@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { makeCertificates } from '../../../e2e/src/clusters/certificates.js'
 import { runs } from '../unit/scripts/shells.js'
-import { BASE, ScriptedCluster } from './scripted-cluster.js'
+import { SCRIPTS, ScriptedCluster } from './scripted-cluster.js'
 import type { ScriptedPod } from './scripted-pod.js'
 
 const SOON = { timeout: 60_000, interval: 1_000 }
@@ -17,7 +17,7 @@ const startWithoutDns = (pod: ScriptedPod, folder: string): void => {
   for (const script of [`${pod.kind}-start.sh`, 'switchmaster.sh'])
     writeFileSync(
       join(folder, script),
-      `export SCRIPTS="${BASE}scripts"
+      `export SCRIPTS="${SCRIPTS}"
       exec unshare -rm sh -c '${mounts.join(' && ')} && exec sh "$@"' sh "$SCRIPTS/${script}" "$@"`,
     )
   pod.start({ SCRIPTS: folder, ANNOUNCE: 'hostnames', CLUSTER_DOMAIN: 'test', SWITCHMASTER_HOSTS_FILE: '/etc/hosts' })

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { isObject } from '../../src/kustomize/json.js'
 import { knownOverlays } from '../../src/options/overlays.js'
-import { manifestsFolder, readFolder } from '../../src/render/manifests-folder.js'
+import { readManifests } from '../../src/render/manifests-folder.js'
 import { renderFiles } from '../../src/render/render.js'
 import { refusal } from './refusal.js'
 
@@ -17,7 +17,7 @@ const selectorKeys = (value: unknown, at = ''): string[] => {
 
 describe('a label of the user', () => {
   it('is none by which the manifests find pods', { timeout: 30_000 }, () => {
-    const files = readFolder(manifestsFolder())
+    const files = readManifests()
     const overlays = knownOverlays(files).map((name) => renderFiles({ overlays: [name], name: 'orders' }, files))
     const keys = new Set(selectorKeys(overlays))
     expect(keys.size).toBeGreaterThan(5)

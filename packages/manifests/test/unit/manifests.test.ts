@@ -1,4 +1,3 @@
-import { realpathSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { stringify } from 'yaml'
 import { buildKustomization } from '../../src/kustomize/build.js'
@@ -6,11 +5,11 @@ import { inOrder } from '../../src/kustomize/order.js'
 import type { RenderOptions } from '../../src/options/options.js'
 import { knownOverlays } from '../../src/options/overlays.js'
 import { writeKustomization } from '../../src/render/kustomization-of.js'
-import { manifestsFolder, readFolder } from '../../src/render/manifests-folder.js'
+import { readManifests } from '../../src/render/manifests-folder.js'
 import { renderFiles } from '../../src/render/render.js'
 import { kubectlKustomize, kubectlMissing } from './kubectl.js'
 
-const files = readFolder(realpathSync(manifestsFolder()))
+const files = readManifests()
 
 const SETS: readonly RenderOptions[] = [
   {},

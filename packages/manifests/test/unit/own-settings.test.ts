@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest'
-import { manifestsFolder, readFolder } from '../../src/render/manifests-folder.js'
+import { readManifests } from '../../src/render/manifests-folder.js'
 import { checkOwnSettings } from '../../src/render/own-settings.js'
 import { render } from '../../src/render/render.js'
 import { ALLOWED_LINES, REFUSED_LINES } from './refused-lines.js'
 
-const files = readFolder(manifestsFolder())
+const files = readManifests()
 const check = (text: string) => checkOwnSettings([{ kind: 'ConfigMap', data: { 'redis.conf': text } }], files)
 
 it.each(REFUSED_LINES)('%j is refused', (line) => {

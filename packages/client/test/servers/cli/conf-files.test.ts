@@ -10,7 +10,7 @@ import { ROOT } from '../../../../e2e/test/local/installed.js'
 import { formatAddress, Servers, START_TIMEOUT_MS } from './servers.js'
 import { switchmaster } from './switchmaster.js'
 
-const EXAMPLE = join(ROOT, 'examples/compose')
+const EXAMPLE = join(ROOT, 'server')
 const PASSWORDS = { REDIS_PASSWORD: 'a "b" \\n $c #d', REDIS_SENTINEL_PASSWORD: "it's another" }
 
 interface Service {
@@ -22,7 +22,7 @@ interface Service {
 
 const read = (path: string): string => readFileSync(join(ROOT, path), 'utf8')
 const directivesIn = (text: string): string[] => text.split('\n').filter((line) => /^[a-z]/.test(line))
-const compose = loadYaml<{ services: Record<string, Service> }>(read('examples/compose/compose.yaml'))
+const compose = loadYaml<{ services: Record<string, Service> }>(read('server/compose.yaml'))
 /** The parser leaves YAML's merge key as it is. */
 const services = Object.fromEntries(
   Object.entries(compose.services).map(([name, service]) => [name, { ...service['<<'], ...service }]),
@@ -42,11 +42,11 @@ it("the conf files have the manifests' settings", () => {
   const base = 'packages/manifests/kustomize/base'
   // Redis 6.2 refuses these. The first is the default of later versions, and redis.conf has the second in a comment.
   const isPortable = (line: string): boolean => !/^(shutdown-timeout|replica-ignore-disk-write-errors) /.test(line)
-  expect(directivesIn(read('examples/compose/redis.conf'))).toEqual(
+  expect(directivesIn(read('server/redis.conf'))).toEqual(
     expect.arrayContaining(directivesIn(read(`${base}/defaults.conf`)).filter(isPortable)),
   )
   const setting = (name: string) => new RegExp(`- ${name}=(\\d+)`).exec(read(`${base}/kustomization.yaml`))?.[1]
-  expect(directivesIn(read('examples/compose/sentinel.conf'))).toEqual([
+  expect(directivesIn(read('server/sentinel.conf'))).toEqual([
     `sentinel down-after-milliseconds mymaster ${setting('down-after-ms')}`,
     `sentinel failover-timeout mymaster ${setting('failover-timeout-ms')}`,
     ...directivesIn(read(`${base}/sentinel.conf`).replaceAll('%MASTER%', 'mymaster')),

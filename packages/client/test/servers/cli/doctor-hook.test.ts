@@ -5,7 +5,7 @@ import { aclRules, SENTINEL } from '../../../src/cli/doctor/permissions.js'
 import { cure, finds } from './curing.js'
 import { switchmaster } from './switchmaster.js'
 
-const HOOK = fileURLToPath(new URL('../../../../manifests/kustomize/base/scripts/failover-hook.sh', import.meta.url))
+const HOOK = fileURLToPath(new URL('../../../../../server/scripts/failover-hook.sh', import.meta.url))
 
 it("doctor finds the hook's missing commands and channels, and its command grants them", async () => {
   const config = { appendonly: 'yes', appendfsync: 'always', 'min-replicas-to-write': '1' }

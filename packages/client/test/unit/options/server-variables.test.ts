@@ -5,7 +5,7 @@ import { OPTIONS, optionsFromEnv, warnOfUnappliedVariables } from '../../../src/
 
 const ROOT = join(import.meta.dirname, '../../../../..')
 const SOURCES = [
-  'examples/compose/**/*.{sh,yaml,service}',
+  'server/**/*.{sh,yaml,service}',
   'packages/manifests/kustomize/**/*.{sh,yaml}',
   'charts/switchmaster/templates/**/*.{tpl,yaml}',
   'packages/e2e/src/**/*.ts',

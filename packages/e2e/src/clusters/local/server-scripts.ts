@@ -8,6 +8,7 @@ export const LISTENER = 'hook-listener.sh'
 export const SUPERVISOR = 'supervise.sh'
 
 const PACKAGE = fileURLToPath(new URL('../../..', import.meta.url))
+const SERVER = join(PACKAGE, '../../server')
 
 /** Packing the harness copies the scripts and the shipped conf files to this folder. */
 export const PACKED_SCRIPTS: string = join(PACKAGE, 'dist/server-scripts')
@@ -15,11 +16,10 @@ export const PACKED_SCRIPTS: string = join(PACKAGE, 'dist/server-scripts')
 const isCheckout = (): boolean => existsSync(join(PACKAGE, 'src'))
 
 /** The folder of the shipped scripts. A checkout uses the originals, so that an edit needs no build. */
-export const shippedScripts = (): string =>
-  isCheckout() ? join(PACKAGE, '../manifests/kustomize/base/scripts') : PACKED_SCRIPTS
+export const shippedScripts = (): string => (isCheckout() ? join(SERVER, 'scripts') : PACKED_SCRIPTS)
 
 export const shippedConfFile = (name: 'redis.conf' | 'sentinel.conf' = 'redis.conf'): string =>
-  join(isCheckout() ? join(PACKAGE, '../../examples/compose') : PACKED_SCRIPTS, name)
+  join(isCheckout() ? SERVER : PACKED_SCRIPTS, name)
 
 const directivesIn = (file: string, line: RegExp): Record<string, string> =>
   Object.fromEntries([...readFileSync(file, 'utf8').matchAll(line)].map(([, name, value]) => [name, value]))

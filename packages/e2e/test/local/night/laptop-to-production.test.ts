@@ -97,7 +97,7 @@ describe('the example service, installed from the tarballs', { timeout: TIMEOUT_
         const name = `${kind}-${host}`
         const [master] = servers.all
         const env = { ...passwords, MASTER: master && `${master.host} ${master.port}` }
-        run(`sh ${ROOT}/examples/compose/configure.sh ${kind} ${name}.conf`, servers.folder, env)
+        run(`sh ${ROOT}/server/configure.sh ${kind} ${name}.conf`, servers.folder, env)
         const config = readFileSync(join(servers.folder, `${name}.conf`), 'utf8')
         const password = kind === 'redis' ? passwords.REDIS_PASSWORD : passwords.REDIS_SENTINEL_PASSWORD
         await servers.start({ name, kind, host, login: { password }, config })

@@ -60,7 +60,7 @@ export const useAclFile = (cluster: Hosts): void => {
 /** Installs the Compose folder for a stopped node, with its settings as the template that configure.sh reads. */
 export const installCompose = (cluster: Hosts, node: ServerProcess): void => {
   const folder = join(cluster.dataOf(node), 'etc')
-  cpSync(cluster.sources.compose, folder, { recursive: true })
+  cpSync(cluster.sources.server, folder, { recursive: true })
   node.renew()
   for (const name of ['replicaof', 'requirepass', 'masterauth']) edit(cluster, [node], name)
   renameSync(cluster.confOf(node), join(folder, 'redis.conf'))

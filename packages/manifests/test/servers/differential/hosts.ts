@@ -12,8 +12,8 @@ import { Deployment, type Layout, REPLY_TIMEOUT_MS, TIMEOUT_MS, TIMERS } from '.
 import type { Sources } from './sources.js'
 
 /** The shipped redis.conf with the row's changes. */
-export const settingsOf = (layout: Layout, { compose }: Sources): Settings => ({
-  ...shippedConfig(join(compose, 'redis.conf')),
+export const settingsOf = (layout: Layout, { server }: Sources): Settings => ({
+  ...shippedConfig(join(server, 'redis.conf')),
   // The scripts derive this limit unless the operator sets it.
   'client-output-buffer-limit': 'replica 300mb 0 0',
   ...(layout.nodes === 2 && { 'min-replicas-to-write': '0' }),

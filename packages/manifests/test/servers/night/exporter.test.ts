@@ -9,7 +9,7 @@ import { Link } from '../../../../e2e/src/clusters/link.js'
 import { freePorts } from '../../../../e2e/src/clusters/local/ports.js'
 import { render } from '../../../src/render/render.js'
 import { runScript } from '../run-script.js'
-import { BASE, ScriptedCluster } from '../scripted-cluster.js'
+import { BASE, SCRIPTS, ScriptedCluster } from '../scripted-cluster.js'
 import type { ScriptedPod } from '../scripted-pod.js'
 import { EXPORTER, type Served, serve } from './served.js'
 
@@ -23,7 +23,7 @@ const containersOf = ({ kind, port }: ScriptedPod, overlays: readonly string[], 
     return { env: Object.fromEntries(env.map(({ name, value }) => [name, local(value)])), args: command.slice(2) }
   })
   return {
-    init: () => runScript(join(BASE, 'scripts/exporter-password.sh'), init?.args.map(local) ?? [], init?.env ?? {}),
+    init: () => runScript(join(SCRIPTS, 'exporter-password.sh'), init?.args.map(local) ?? [], init?.env ?? {}),
     env: exporter?.env ?? {},
   }
 }

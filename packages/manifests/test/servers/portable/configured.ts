@@ -7,7 +7,7 @@ import { placement, type Servers, START_TIMEOUT_MS } from '../../../../client/te
 import type { NodeKind } from '../../../../e2e/src/clusters/cluster.js'
 import { findRedisServer } from '../../../../e2e/src/clusters/local/binary.js'
 
-export const EXAMPLE = fileURLToPath(new URL('../../../../../examples/compose', import.meta.url))
+export const EXAMPLE = fileURLToPath(new URL('../../../../../server', import.meta.url))
 export const PASSWORD = 'a "b" \\n $c #d & é'
 export const ADMIN = 'user admin on >admin ~* &* +@all'
 

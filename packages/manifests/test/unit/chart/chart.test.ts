@@ -6,7 +6,7 @@ import type { JsonObject } from '../../../src/kustomize/json.js'
 import { inOrder } from '../../../src/kustomize/order.js'
 import type { RenderOptions } from '../../../src/options/options.js'
 import { excludesOf, knownOverlays } from '../../../src/options/overlays.js'
-import { manifestsFolder, readFolder } from '../../../src/render/manifests-folder.js'
+import { readFolder, readManifests } from '../../../src/render/manifests-folder.js'
 import { render, renderFiles } from '../../../src/render/render.js'
 import { toYaml } from '../../../src/yaml.js'
 import { CHART, find, folderWith, HELMS, helmMissing, objectsOf, runHelm } from './helm.js'
@@ -43,7 +43,7 @@ const SWITCHED: typeof VALUES = {
 
 /** The manifests with an overlay for those two components, and with the setting and the sources that their users add. */
 const sourceWithAllOverlays = (): Map<string, string> => {
-  const files = new Map(readFolder(manifestsFolder()))
+  const files = new Map(readManifests())
   const join = 'components/join/kustomization.yaml'
   const setting = 'configMapGenerator: [{ name: redis-config, behavior: merge, literals: ["join=old:26379"] }]\n'
   for (const name of ['external', 'join']) files.set(`overlays/${name}/kustomization.yaml`, '')
@@ -97,7 +97,7 @@ const expectSame = async (values: JsonObject, options: RenderOptions): Promise<v
 }
 
 it('the chart has a value for every overlay', () => {
-  const overlays = knownOverlays(readFolder(manifestsFolder()))
+  const overlays = knownOverlays(readManifests())
   expect(overlays.filter((name) => VALUES[name] === undefined)).toEqual([])
   expect(Object.keys(SWITCHES).filter((name) => !overlays.includes(name))).toEqual(['external', 'join'])
 })

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { valueAt } from '../../../src/chart/places.js'
 import { buildKustomization } from '../../../src/kustomize/build.js'
 import type { JsonObject } from '../../../src/kustomize/json.js'
-import { manifestsFolder, readFolder } from '../../../src/render/manifests-folder.js'
+import { readManifests } from '../../../src/render/manifests-folder.js'
 import { find, helmMissing, nested, objectsOf, problemsOf, runHelm } from './helm.js'
 
 const RANGES = 'externalAccess.service.loadBalancerSourceRanges'
@@ -26,7 +26,7 @@ const openIn = (objects: readonly JsonObject[]): unknown[] =>
     .map((object) => valueAt(object, ['metadata', 'name']))
 
 it('no component opens a port to every source', () => {
-  const files = readFolder(manifestsFolder())
+  const files = readManifests()
   const components = [...files.keys()].flatMap((path) => /^components\/[^/]+(?=\/kustomization)/.exec(path) ?? [])
   expect(components).toContain('components/join')
   const open = components.flatMap((component) => {

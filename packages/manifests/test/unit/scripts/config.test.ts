@@ -2,13 +2,13 @@ import { cpSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, utimesSync, writeF
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
-import { SCRIPTS, SHELLS, shell } from './shells.js'
+import { BASE, SHELLS, shell } from './shells.js'
 
 let folder: string
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'switchmaster-config-'))
   for (const part of ['config', 'run/auth', 'data']) mkdirSync(join(folder, part), { recursive: true })
-  cpSync(`${SCRIPTS}../defaults.conf`, join(folder, 'config/defaults.conf'))
+  cpSync(`${BASE}defaults.conf`, join(folder, 'config/defaults.conf'))
 })
 afterEach(() => rmSync(folder, { recursive: true, force: true }))
 

@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { buildKustomization } from '../../../src/kustomize/build.js'
-import { manifestsFolder, readFolder } from '../../../src/render/manifests-folder.js'
+import { readManifests } from '../../../src/render/manifests-folder.js'
 import type { ManifestObject } from '../../../src/render/objects.js'
 import { render } from '../../../src/render/render.js'
 import { SCRIPTS } from './shells.js'
@@ -47,7 +47,7 @@ test('a core script that a kustomization merges into redis-scripts replaces the 
     resources: ['../overlays/backup'],
     configMapGenerator: [{ name: 'redis-scripts', behavior: 'merge', literals: ['core.sh=mine'] }],
   }
-  const files = new Map(readFolder(manifestsFolder())).set('own/kustomization.yaml', JSON.stringify(kustomization))
+  const files = new Map(readManifests()).set('own/kustomization.yaml', JSON.stringify(kustomization))
   const own = buildKustomization(files, 'own') as unknown as ManifestObject[]
   expect(foldersOf(own).map((folder) => folder['core.sh'])).toEqual(Array(4).fill('mine'))
 })

@@ -3,13 +3,13 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { ALLOWED_LINES, REFUSED_LINES } from '../refused-lines.js'
-import { SCRIPTS, SHELLS, shell } from './shells.js'
+import { BASE, SHELLS, shell } from './shells.js'
 
 let folder: string
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'switchmaster-own-settings-'))
   mkdirSync(join(folder, 'run'))
-  cpSync(`${SCRIPTS}../defaults.conf`, join(folder, 'defaults.conf'))
+  cpSync(`${BASE}defaults.conf`, join(folder, 'defaults.conf'))
 })
 afterEach(() => rmSync(folder, { recursive: true, force: true }))
 

@@ -1,25 +1,13 @@
 import { spawnSync } from 'node:child_process'
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, describe, expect, test } from 'vitest'
-import { copyScripts } from '../../../../e2e/src/clusters/local/server-scripts.js'
 import { SCRIPTS, SHELLS, shell } from './shells.js'
 
 const folder = mkdtempSync(join(tmpdir(), 'portable-'))
 const conf = join(folder, 'redis.conf')
 afterAll(() => rmSync(folder, { recursive: true }))
-
-test('examples/compose has the current scripts (npm run chart)', async () => {
-  const filesIn = (path: string) =>
-    readdirSync(path).map((name) => [
-      name,
-      statSync(join(path, name)).mode & 0o100,
-      readFileSync(join(path, name), 'utf8'),
-    ])
-  await copyScripts(SCRIPTS, join(folder, 'scripts'))
-  expect(filesIn(join(SCRIPTS, '../../../../../examples/compose/scripts'))).toEqual(filesIn(join(folder, 'scripts')))
-})
 
 test.each([
   [{ REDIS_SENTINELS: '' }, 'set REDIS_SENTINELS'],

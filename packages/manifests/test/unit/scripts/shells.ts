@@ -3,7 +3,9 @@ import { readdirSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 
 /** The folder of the scripts under test. */
-export const SCRIPTS = fileURLToPath(new URL('../../../kustomize/base/scripts/', import.meta.url))
+export const SCRIPTS = fileURLToPath(new URL('../../../../../server/scripts/', import.meta.url))
+
+export const BASE = fileURLToPath(new URL('../../../kustomize/base/', import.meta.url))
 
 /** Every script, as a path. */
 export const scriptFiles = (): readonly string[] =>

@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { parse } from 'yaml'
-import { otherScriptFiles, runs, SCRIPTS, scriptFiles } from './shells.js'
+import { BASE, otherScriptFiles, runs, SCRIPTS, scriptFiles } from './shells.js'
 
 test('the scripts are clean for shellcheck, as POSIX sh', { timeout: 300_000 }, (context) => {
   if (!runs('shellcheck', '--version')) context.skip('shellcheck is not installed')
@@ -21,7 +21,7 @@ test('the scripts use no command that one of the images lacks', () => {
 })
 
 test('a setting that is missing counts as the base has it', () => {
-  const { configMapGenerator } = parse(readFileSync(`${SCRIPTS}../kustomization.yaml`, 'utf8'))
+  const { configMapGenerator } = parse(readFileSync(`${BASE}kustomization.yaml`, 'utf8'))
   const base = configMapGenerator.find(({ name }: { name: string }) => name === 'redis-config')
   const lib = readFileSync(`${SCRIPTS}lib.sh`, 'utf8')
   const fallbacks = [...lib.matchAll(/^read_line "\$CONFIG_DIR\/(\S+)" && \w+=\$\{REPLY:-(\S+)\}$/gm)]
