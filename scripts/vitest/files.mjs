@@ -37,8 +37,8 @@ export const versionsAtNight = [
   `${MANIFESTS}/versions/exporter.test.ts`,
 ]
 
-/** The operator's differential test. It is part of `local`, and with ROUNDS=all it also runs on each server version. */
-export const operatorTasks = [`${MANIFESTS}/differential/*.test.ts`]
+/** The operator's tasks. They are part of `local`, and with ROUNDS=all they also run on each server version. */
+export const operatorTasks = [`${MANIFESTS}/operator-tasks/*.test.ts`]
 
 /** The main failover scenarios on real processes. `npm test` runs them, and has to stay under ten minutes. */
 export const failover = [

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { compare, controlFaults, type NodeState, type Outcome } from '../servers/differential/compare.js'
+import { compare, controlFaults, type NodeState, type Outcome } from '../servers/operator-tasks/compare.js'
 
 const ROW = { data: ['orders'], settings: { maxmemory: '200' } }
 const NODE = { data: { orders: 1000 }, settings: { maxmemory: '200', 'replica-priority': '100' } }
