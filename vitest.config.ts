@@ -1,4 +1,5 @@
 import { availableParallelism } from 'node:os'
+import { join } from 'node:path'
 import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config'
 import * as files from './scripts/vitest/files.mjs'
 import { client } from './scripts/vitest/published.mjs'
@@ -11,8 +12,12 @@ const withoutServers = {
   maxWorkers: availableParallelism(),
   // The default of 5 s is too close to what a property test takes while every core is busy.
   testTimeout: 20_000,
-  // `npm run ioredis` tries other versions of it.
-  alias: process.env.IOREDIS ? [{ find: /^ioredis(?=$|\/)/, replacement: process.env.IOREDIS }] : [],
+  alias: [
+    // The command line has to use the same modules as the tests that import both.
+    { find: '#library', replacement: join(import.meta.dirname, 'packages/client/src') },
+    // `npm run ioredis` tries other versions of it.
+    ...(process.env.IOREDIS ? [{ find: /^ioredis(?=$|\/)/, replacement: process.env.IOREDIS }] : []),
+  ],
 }
 
 /** Tests on real processes. Each such project has a group of its own, so that no other project runs beside it. */
@@ -73,7 +78,7 @@ export default defineConfig({
     coverage: {
       provider: 'custom',
       customProviderModule: './scripts/coverage/module.mjs',
-      include: ['packages/*/src/**/*.ts'],
+      include: ['packages/*/{src,cli}/**/*.ts'],
       reporter: ['html'],
       reportOnFailure: true,
     },

@@ -1,5 +1,5 @@
 import { cpSync, readFileSync, rmSync } from 'node:fs'
-import { basename, dirname, join, relative, sep } from 'node:path'
+import { basename, dirname, join, relative, resolve, sep } from 'node:path'
 import { build } from 'rolldown'
 
 // Runs in the client's folder before it is packed. Three hundred small files take longer to open than to read: `lib`, which is
@@ -51,14 +51,17 @@ const isCore = (path) => {
 }
 const codeSplitting = { groups: [{ name: 'core', test: isCore }] }
 
+const sourceOf = (entry) => (entry.startsWith('cli/') ? `${entry}.ts` : `src/${entry}.ts`)
+
 rmSync('lib', { recursive: true, force: true })
 for (const file of [...UNBUNDLED, ...reachableTypes()]) cpSync(join('dist', file), join('lib', file))
 for (const entry of ['index', 'otel/recorders', 'register/index', 'register/install', 'cli/main']) {
   const features = entry === 'index' ? ON_FIRST_USE : []
   const inputs = [[basename(entry), entry], ...features.map((feature) => [feature, feature])]
   await build({
-    input: Object.fromEntries(inputs.map(([name, source]) => [name, `src/${source}.ts`])),
+    input: Object.fromEntries(inputs.map(([name, source]) => [name, sourceOf(source)])),
     platform: 'node',
+    resolve: { alias: { '#library': resolve('src') } },
     external: [packages, ...(apart[entry] ?? []), ...features.map((feature) => `./${feature}.js`)],
     makeAbsoluteExternalsRelative: false,
     transform: { target: 'node26' },

@@ -38,6 +38,6 @@ it('the pages and messages have only the install line that `npm run pack` prints
   const read = (file) => readFileSync(join(root, file), 'utf8')
   for (const page of ['README.md', 'docs/start.md'])
     expect.soft(read(page), page).toContain(installLine(CLONE, 'client'))
-  const files = [...markdown, ...globSync('packages/*/src/**/*.ts', { cwd: root })]
+  const files = [...markdown, ...globSync('packages/*/{src,cli}/**/*.ts', { cwd: root })]
   expect(files.flatMap((file) => otherInstalls(read(file)).map((line) => `${file}: ${line}`))).toEqual([])
 })

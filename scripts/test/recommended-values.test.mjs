@@ -19,7 +19,7 @@ const COMMAND = /(?:CONFIG SET|SENTINEL SET \S+) ([a-z-]+) (\w+)/g
 const CONF_LINE = /^(?:sentinel )?([a-z-]+) (?:mymaster )?(\w+)$/gm
 
 it('every command that doctor or the manual recommends sets the value that the manifests use', () => {
-  const files = globSync(['packages/client/src/cli/doctor/**/*.ts', 'docs/*.md'], { cwd: root })
+  const files = globSync(['packages/client/cli/doctor/**/*.ts', 'docs/*.md'], { cwd: root })
     // Its commands lift a setting for the time of an emergency.
     .filter((file) => !file.endsWith('runbook.md'))
   const recommended = files.flatMap((file) =>

@@ -57,9 +57,8 @@ it('has every file that the README of a source folder names', () => {
   expect(named.filter((paths) => !paths.some((path) => sources.includes(path)))).toEqual([])
 })
 
-// The command line tells the time of day, and of the servers.
 it('takes the time from base/clock.ts alone', () => {
   const time = /(?<![.`\w])(?:Date\.now|performance\.now|setTimeout|setInterval)\((?!ms: )/
   const tells = (file: string): boolean => time.test(textOf(file))
-  expect(sources.filter((file) => !file.startsWith('cli/') && tells(file))).toEqual(['base/clock.ts'])
+  expect(sources.filter(tells)).toEqual(['base/clock.ts'])
 })

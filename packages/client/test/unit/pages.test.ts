@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
+import { COMMANDS } from '../../cli/commands.js'
 import { commandTimedOut, type ErrorCode, SwitchmasterError } from '../../src/base/errors.js'
-import { COMMANDS } from '../../src/cli/commands.js'
 import { CACHE } from '../../src/options/cache.js'
 import { FAILOVER, JOURNAL } from '../../src/options/defaults.js'
 import { DURABLE, MARKER } from '../../src/options/once.js'

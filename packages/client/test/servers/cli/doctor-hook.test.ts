@@ -1,7 +1,7 @@
 import { fileURLToPath } from 'node:url'
 import { expect, it } from 'vitest'
 import { startLocal } from '../../../../e2e/src/index.js'
-import { aclRules, SENTINEL } from '../../../src/cli/doctor/permissions.js'
+import { aclRules, SENTINEL } from '../../../cli/doctor/permissions.js'
 import { cure, finds } from './curing.js'
 import { switchmaster } from './switchmaster.js'
 

@@ -1,7 +1,7 @@
 import { beforeEach, expect, it } from 'vitest'
 import { findRedisServer, isRedis6 } from '../../../../e2e/src/clusters/local/binary.js'
 import { type LocalCluster, type LocalNode, startLocal } from '../../../../e2e/src/index.js'
-import type { Report } from '../../../src/cli/status/report.js'
+import type { Report } from '../../../cli/status/report.js'
 import { diagnosis, switchmaster } from './switchmaster.js'
 
 const SOON = { timeout: 30_000, interval: 100 }

@@ -3,7 +3,7 @@ import { type CommandTimeoutError, logTo, Redis, type Stats } from '@switchmaste
 import { until } from '../../../../e2e/src/base/wait.js'
 import { startLocal } from '../../../../e2e/src/index.js'
 import type { Monitoring, startMonitoring } from '../../../../manifests/test/servers/night/monitoring.js'
-import type { Report } from '../../../src/cli/status/report.js'
+import type { Report } from '../../../cli/status/report.js'
 import { switchmaster } from '../cli/switchmaster.js'
 import { errorsOf, optionsFor } from '../support.js'
 import type { Fault, Mode, Scene } from './faults.js'

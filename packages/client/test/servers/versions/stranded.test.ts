@@ -4,7 +4,7 @@ import { afterAll, afterEach, beforeAll, expect, it, onTestFinished } from 'vite
 import { until } from '../../../../e2e/src/base/wait.js'
 import { type LocalCluster, startLocal } from '../../../../e2e/src/index.js'
 import { blockWith, typed } from '../../../../e2e/test/local/typed.js'
-import { findHoldingLists } from '../../../src/cli/doctor/holding-lists.js'
+import { findHoldingLists } from '../../../cli/doctor/holding-lists.js'
 import { masterAt, observed } from '../../unit/cli/observations.js'
 import { switchmaster } from '../cli/switchmaster.js'
 import { createUsers } from '../credentials/shipped-users.js'

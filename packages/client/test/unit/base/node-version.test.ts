@@ -18,7 +18,7 @@ describe('a Node that is too old', () => {
   })
 
   it('is said before anything is imported that it cannot load', () => {
-    const imported = [...textOf('src/cli/main.ts').matchAll(/^import (?!type).* from '(.*)'/gm)].map(([, path]) => path)
-    expect(imported).toEqual(['../base/node-version.js', './output.js'])
+    const imported = [...textOf('cli/main.ts').matchAll(/^import (?!type).* from '(.*)'/gm)].map(([, path]) => path)
+    expect(imported).toEqual(['#library/base/node-version.js', './output.js'])
   })
 })

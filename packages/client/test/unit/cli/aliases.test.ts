@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { withoutAliases } from '../../../src/cli/cluster/gather.js'
+import { withoutAliases } from '../../../cli/cluster/gather.js'
 import { HOST, sentinelAt, unreached } from './observations.js'
 
 const known = [26379, 26380, 26381].map((port) => sentinelAt(port))

@@ -1,7 +1,7 @@
 import { execFileSync, spawnSync } from 'node:child_process'
 import { describe, expect, it } from 'vitest'
-import { COMMANDS } from '../../../src/cli/commands.js'
-import { completion, SHELLS } from '../../../src/cli/completion.js'
+import { COMMANDS } from '../../../cli/commands.js'
+import { completion, SHELLS } from '../../../cli/completion.js'
 
 /** What bash offers for a line that ends where the cursor is. */
 const offered = (...words: string[]): string[] => {

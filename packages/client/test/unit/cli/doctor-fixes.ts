@@ -1,4 +1,4 @@
-import { CHECKS, SUGGESTIONS } from '../../../src/cli/doctor/checks.js'
+import { CHECKS, SUGGESTIONS } from '../../../cli/doctor/checks.js'
 
 interface Fix {
   readonly code: string

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
-import type { Severity } from '../../../src/cli/doctor/check.js'
-import { CHECKS, SUGGESTIONS } from '../../../src/cli/doctor/checks.js'
+import type { Severity } from '../../../cli/doctor/check.js'
+import { CHECKS, SUGGESTIONS } from '../../../cli/doctor/checks.js'
 
 const PAGE = '../../../../../docs/command-line.md'
 const GENERATED = '<!-- doctor-page.test.ts generates the rest of this page. -->\n'

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import type { NodeSeen, Observation, SentinelSeen } from '../../../src/cli/cluster/observation.js'
-import { diagnose, problemsIn } from '../../../src/cli/doctor/diagnosis.js'
-import { diagnosisAsJson, diagnosisAsText } from '../../../src/cli/doctor/text.js'
-import { parseUsers } from '../../../src/cli/doctor/users.js'
+import type { NodeSeen, Observation, SentinelSeen } from '../../../cli/cluster/observation.js'
+import { diagnose, problemsIn } from '../../../cli/doctor/diagnosis.js'
+import { diagnosisAsJson, diagnosisAsText } from '../../../cli/doctor/text.js'
+import { parseUsers } from '../../../cli/doctor/users.js'
 import { DURABLE, MARKER, type ReplicaCount } from '../../../src/options/once.js'
 import { masterAt, observed, recorded, replicaAt, sentinelAt, unreached } from './observations.js'
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { apply } from '../../../src/cli/doctor/check.js'
+import { apply } from '../../../cli/doctor/check.js'
 import { CHECKS, masterAt, observed, recorded, replicaAt } from './observations.js'
 
 const MB = 1_000_000

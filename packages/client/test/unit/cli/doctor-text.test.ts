@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { diagnose, problemsIn } from '../../../src/cli/doctor/diagnosis.js'
-import { diagnosisAsText } from '../../../src/cli/doctor/text.js'
+import { diagnose, problemsIn } from '../../../cli/doctor/diagnosis.js'
+import { diagnosisAsText } from '../../../cli/doctor/text.js'
 import { observed, replicaAt, sentinelAt } from './observations.js'
 
 const diagnosed = (observation: Parameters<typeof diagnose>[0]) => diagnose(observation, undefined, ['single-host'])

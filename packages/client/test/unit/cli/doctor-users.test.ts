@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import type { User } from '../../../src/cli/cluster/observation.js'
-import { lockoutOf, parseUsers } from '../../../src/cli/doctor/users.js'
+import type { User } from '../../../cli/cluster/observation.js'
+import { lockoutOf, parseUsers } from '../../../cli/doctor/users.js'
 
 const userWith = (rules: string): User => parseUsers([`user app on #1 ~* -@all ${rules}`])?.get('app') as User
 

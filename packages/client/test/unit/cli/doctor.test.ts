@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
-import type { Observation } from '../../../src/cli/cluster/observation.js'
-import type { Layer } from '../../../src/cli/cluster/visit.js'
-import { apply } from '../../../src/cli/doctor/check.js'
-import { minReplicas } from '../../../src/cli/doctor/checks/isolation.js'
-import { parseUsers } from '../../../src/cli/doctor/users.js'
+import type { Observation } from '../../../cli/cluster/observation.js'
+import type { Layer } from '../../../cli/cluster/visit.js'
+import { apply } from '../../../cli/doctor/check.js'
+import { minReplicas } from '../../../cli/doctor/checks/isolation.js'
+import { parseUsers } from '../../../cli/doctor/users.js'
 import { CHECKS, HOST, masterAt, observed, recorded, replicaAt, sentinelAt, unreached } from './observations.js'
 
 const probed = (write: object, mayWait = true) => ({ examined: { probe: { mayRead: true, mayWait, write } } }) as object

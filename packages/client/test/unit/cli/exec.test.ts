@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { filledIn, withLogin } from '../../../src/cli/exec.js'
+import { filledIn, withLogin } from '../../../cli/exec.js'
 
 it('exec puts the address of the master wherever it is asked for', () => {
   const master = { host: '::1', port: 6379 }

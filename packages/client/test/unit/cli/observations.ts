@@ -6,9 +6,9 @@ import type {
   SentinelSeen,
   SentinelWord,
   Watched,
-} from '../../../src/cli/cluster/observation.js'
-import type { Layer, Unreached } from '../../../src/cli/cluster/visit.js'
-import { CHECKS as ALL_CHECKS } from '../../../src/cli/doctor/checks.js'
+} from '../../../cli/cluster/observation.js'
+import type { Layer, Unreached } from '../../../cli/cluster/visit.js'
+import { CHECKS as ALL_CHECKS } from '../../../cli/doctor/checks.js'
 import type { Fields } from '../../../src/server/info.js'
 
 export const HOST = '10.0.0.1'

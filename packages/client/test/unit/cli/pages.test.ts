@@ -1,7 +1,7 @@
 import { globSync, readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { expect, it } from 'vitest'
-import { readFlags } from '../../../src/cli/flags.js'
+import { readFlags } from '../../../cli/flags.js'
 import { FIXES } from './doctor-fixes.js'
 
 const root = fileURLToPath(new URL('../../../../../', import.meta.url))

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { bytes, duration, exactDuration } from '../../../src/cli/quantities.js'
+import { bytes, duration, exactDuration } from '../../../cli/quantities.js'
 
 describe('quantities as one reads them', () => {
   it.each([

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { readFlags } from '../../../src/cli/flags.js'
-import { run } from '../../../src/cli/run.js'
+import { readFlags } from '../../../cli/flags.js'
+import { run } from '../../../cli/run.js'
 import type { Environment } from '../../../src/options/types.js'
 
 interface Result {

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
-import type { Observation } from '../../../src/cli/cluster/observation.js'
-import { standingOf } from '../../../src/cli/cluster/standing.js'
-import { nodeChanges } from '../../../src/cli/live/node-changes.js'
-import { picture } from '../../../src/cli/live/picture.js'
-import { type Report, report } from '../../../src/cli/status/report.js'
-import { reportAsText } from '../../../src/cli/status/status.js'
+import type { Observation } from '../../../cli/cluster/observation.js'
+import { standingOf } from '../../../cli/cluster/standing.js'
+import { nodeChanges } from '../../../cli/live/node-changes.js'
+import { picture } from '../../../cli/live/picture.js'
+import { type Report, report } from '../../../cli/status/report.js'
+import { reportAsText } from '../../../cli/status/status.js'
 import { HOST, masterAt, observed, recorded, replicaAt, sentinelAt, unreached } from './observations.js'
 
 const reported = (observation: Observation): Report => {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { table } from '../../../src/cli/table.js'
+import { table } from '../../../cli/table.js'
 
 it('aligns columns and leaves no blank at the end of a line', () => {
   const rows = [

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { COMMANDS, type CommandName } from '../../../src/cli/commands.js'
-import { help } from '../../../src/cli/help.js'
+import { COMMANDS, type CommandName } from '../../../cli/commands.js'
+import { help } from '../../../cli/help.js'
 
 const commands: ReadonlyArray<CommandName | undefined> = [undefined, ...(Object.keys(COMMANDS) as CommandName[])]
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import type { Flags } from '../../../src/cli/flags.js'
-import { settle } from '../../../src/cli/settings.js'
+import type { Flags } from '../../../cli/flags.js'
+import { settle } from '../../../cli/settings.js'
 import { PEM, resolveIn, sentinelIn, shownFor, sourceOf } from './support.js'
 
 const SENTINELS = { REDIS_SENTINELS: 's1' }

@@ -1,7 +1,7 @@
 import { appendFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { hookRules } from '../../../../../client/src/cli/doctor/permissions.js'
+import { hookRules } from '../../../../../client/cli/doctor/permissions.js'
 import { type LocalNode, published, type SentinelEvent } from '../../../../../e2e/src/index.js'
 import { failOverWithWaitingWrite, logOf, roleOf, SOON, start, successorOf } from '../cluster.js'
 
