@@ -27,6 +27,12 @@ catalogs:
     '@opentelemetry/sdk-metrics':
       specifier: 3.2.0
       version: 3.2.0
+    '@types/damerau-levenshtein':
+      specifier: 1.0.2
+      version: 1.0.2
+    '@types/ms':
+      specifier: 2.1.0
+      version: 2.1.0
     '@valkey/valkey-glide':
       specifier: 2.6.2
       version: 2.6.2
@@ -42,12 +48,18 @@ catalogs:
     commander:
       specifier: 15.1.0
       version: 15.1.0
+    damerau-levenshtein:
+      specifier: 1.0.8
+      version: 1.0.8
     eventemitter3:
       specifier: 5.0.4
       version: 5.0.4
     fast-check:
       specifier: 5.0.1
       version: 5.0.1
+    fast-json-patch:
+      specifier: 3.2.2
+      version: 3.2.2
     generic-pool:
       specifier: 3.9.0
       version: 3.9.0
@@ -60,6 +72,9 @@ catalogs:
     lru.min:
       specifier: 1.1.5
       version: 1.1.5
+    ms:
+      specifier: 2.1.3
+      version: 2.1.3
     publint:
       specifier: 0.3.25
       version: 0.3.25
@@ -72,6 +87,9 @@ catalogs:
     standard-as-callback:
       specifier: 2.1.0
       version: 2.1.0
+    valibot:
+      specifier: 1.6.0
+      version: 1.6.0
     vitest:
       specifier: 5.1.2
       version: 5.1.2
@@ -89,6 +107,12 @@ importers:
       '@opentelemetry/api':
         specifier: ^1.9.0
         version: 1.10.0
+      commander:
+        specifier: 15.1.0
+        version: 15.1.0
+      damerau-levenshtein:
+        specifier: 1.0.8
+        version: 1.0.8
       eventemitter3:
         specifier: 5.0.4
         version: 5.0.4
@@ -101,6 +125,9 @@ importers:
       lru.min:
         specifier: 1.1.5
         version: 1.1.5
+      ms:
+        specifier: 2.1.3
+        version: 2.1.3
       standard-as-callback:
         specifier: 2.1.0
         version: 2.1.0
@@ -117,6 +144,12 @@ importers:
 
   packages/client:
     dependencies:
+      commander:
+        specifier: 'catalog:'
+        version: 15.1.0
+      damerau-levenshtein:
+        specifier: 'catalog:'
+        version: 1.0.8
       eventemitter3:
         specifier: 'catalog:'
         version: 5.0.4
@@ -129,6 +162,9 @@ importers:
       lru.min:
         specifier: 'catalog:'
         version: 1.1.5
+      ms:
+        specifier: 'catalog:'
+        version: 2.1.3
       standard-as-callback:
         specifier: 'catalog:'
         version: 2.1.0
@@ -142,6 +178,12 @@ importers:
       '@opentelemetry/sdk-metrics':
         specifier: 'catalog:'
         version: 3.2.0(@opentelemetry/api@1.10.0)
+      '@types/damerau-levenshtein':
+        specifier: 'catalog:'
+        version: 1.0.2
+      '@types/ms':
+        specifier: 'catalog:'
+        version: 2.1.0
       '@xterm/headless':
         specifier: 'catalog:'
         version: 6.0.0
@@ -224,6 +266,18 @@ importers:
       commander:
         specifier: 'catalog:'
         version: 15.1.0
+      damerau-levenshtein:
+        specifier: 'catalog:'
+        version: 1.0.8
+      fast-json-patch:
+        specifier: 'catalog:'
+        version: 3.2.2
+      ms:
+        specifier: 'catalog:'
+        version: 2.1.3
+      valibot:
+        specifier: 'catalog:'
+        version: 1.6.0(typescript@7.1.2)
       yaml:
         specifier: 'catalog:'
         version: 2.9.1
@@ -234,6 +288,12 @@ importers:
       '@opentelemetry/sdk-metrics':
         specifier: 'catalog:'
         version: 3.2.0(@opentelemetry/api@1.10.0)
+      '@types/damerau-levenshtein':
+        specifier: 'catalog:'
+        version: 1.0.2
+      '@types/ms':
+        specifier: 'catalog:'
+        version: 2.1.0
 
   scripts:
     devDependencies:
@@ -717,6 +777,9 @@ packages:
   '@types/chai@5.2.3':
     resolution: {integrity: sha512-Mw558oeA9fFbv65/y4mHtXDs9bPnFMZAL/jxdPFUpOHHIXX91mcgEHbS5Lahr+pwZFR8A7GQleRWeI6cGFC2UA==}
 
+  '@types/damerau-levenshtein@1.0.2':
+    resolution: {integrity: sha512-2IcR1RKFITuOO24yzurWAS3/2Lo7ptVDTCL+YkCa4Ir1ZjjEfqsJa3nRMhqf4hb+4AkE5nd6cRzqp9qpVvWSfw==}
+
   '@types/deep-eql@4.0.2':
     resolution: {integrity: sha512-c9h9dVVMigMPc4bwTvC5dxqtqJZwQPePsWjPlpSOnojbor6pGqdk541lfA7AqFQr5pB1BRdq0juY9db81BwyFw==}
 
@@ -725,6 +788,9 @@ packages:
 
   '@types/js-yaml@4.0.9':
     resolution: {integrity: sha512-k4MGaQl5TGo/iipqb2UDG2UwjXziSWkh0uysQelTlJpX1qGlpUZYm8PnO4DxG1qBomtJUdYJ6qR6xdIah10JLg==}
+
+  '@types/ms@2.1.0':
+    resolution: {integrity: sha512-GsCCIZDE/p3i96vtEqx+7dBUGXrc7zeSK3wwPHIaRThS+9OhWIXRqzs4d6k1SVU8g91DrNRWxWUGhp5KXQb2VA==}
 
   '@types/node@26.6.13':
     resolution: {integrity: sha512-l6qJyZuwPMJlW/5niZzhnH9UW83NRSWXuEz3XsYuIzFVxIHuH0jiAS3MYjqazAndNeIQ8dcynx1RR413UOgn8A==}
@@ -1107,6 +1173,9 @@ packages:
     resolution: {integrity: sha512-xdyeE3iQWwgRPaS3DJfVD/ZJ5doAdR6xZ8nSXxwWhfupKAUJ32kJKSYGycYl7BWNWoZUXsXKnizs/GcR2DkHyA==}
     engines: {node: '>=18'}
 
+  damerau-levenshtein@1.0.8:
+    resolution: {integrity: sha512-sdQSFB7+llfUcQHUQO3+B8ERRj0Oa4w9POWMI/puGtuf7gFywGmkaLCElnudfTiKZV+NvHqL0ifzdrI8Ro7ESA==}
+
   debug@4.4.3:
     resolution: {integrity: sha512-RGwwWnwQvkVfavKVt22FGLw+xYSdzARwm0ru6DhTVA3umU5hZc28V3kO4stgYryrTlLpuvgI9GiijltAjNbcqA==}
     engines: {node: '>=6.0'}
@@ -1187,6 +1256,9 @@ packages:
 
   fast-fifo@1.3.2:
     resolution: {integrity: sha512-/d9sfos4yxzpwkDkuN7k2SqFKtYNmCTzgfEpz82x34IM9/zc8KGxQoXg1liNC/izpRM/MBdt44Nmx41ZWqk+FQ==}
+
+  fast-json-patch@3.2.2:
+    resolution: {integrity: sha512-zsR46ykHPJ+SWbg53XTTA7YxUudIWblKP4WL3ueKEJjcwoma3syLmXBgk9stAMCbqnCRajkrTRjDRA0w8vhRoA==}
 
   fast-string-truncated-width@3.0.3:
     resolution: {integrity: sha512-0jjjIEL6+0jag3l2XWWizO64/aZVtpiGE3t0Zgqxv0DPuxiMjvB3M24fCyhZUO4KomJQPj3LTSUnDP3GpdwC0g==}
@@ -1681,6 +1753,14 @@ packages:
   unicode-emoji-modifier-base@1.0.0:
     resolution: {integrity: sha512-yLSH4py7oFH3oG/9K+XWrz1pSi3dfUrWEnInbxMfArOfc1+33BlGPQtLsOYwvdMy11AwUBetYuaRxSPqgkq+8g==}
     engines: {node: '>=4'}
+
+  valibot@1.6.0:
+    resolution: {integrity: sha512-r8Cpu38zehdfONp8KbtWDDAFR3S3sklmSm0hAn61yC5WUKJvMr4LTds+c3kQqkjw4bKliHlo29doqZk0mbiTXQ==}
+    peerDependencies:
+      typescript: '>=5'
+    peerDependenciesMeta:
+      typescript:
+        optional: true
 
   validate-npm-package-name@5.0.1:
     resolution: {integrity: sha512-OljLrQ9SQdOUqTaQxqL5dEfZWrXExyyWsozYlAWFawPVNuD83igl7uJD2RTkNMbniIYgt8l81eCJGIdQF7avLQ==}
@@ -2229,11 +2309,15 @@ snapshots:
       '@types/deep-eql': 4.0.2
       assertion-error: 2.0.1
 
+  '@types/damerau-levenshtein@1.0.2': {}
+
   '@types/deep-eql@4.0.2': {}
 
   '@types/estree@1.0.11': {}
 
   '@types/js-yaml@4.0.9': {}
+
+  '@types/ms@2.1.0': {}
 
   '@types/node@26.6.13':
     dependencies:
@@ -2507,6 +2591,8 @@ snapshots:
     dependencies:
       luxon: 3.7.2
 
+  damerau-levenshtein@1.0.8: {}
+
   debug@4.4.3(supports-color@7.2.0):
     dependencies:
       ms: 2.1.3
@@ -2573,6 +2659,8 @@ snapshots:
       pure-rand: 8.4.2
 
   fast-fifo@1.3.2: {}
+
+  fast-json-patch@3.2.2: {}
 
   fast-string-truncated-width@3.0.3: {}
 
@@ -3097,6 +3185,10 @@ snapshots:
   undici@8.14.1: {}
 
   unicode-emoji-modifier-base@1.0.0: {}
+
+  valibot@1.6.0(typescript@7.1.2):
+    optionalDependencies:
+      typescript: 7.1.2
 
   validate-npm-package-name@5.0.1: {}
 

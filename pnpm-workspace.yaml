@@ -21,22 +21,28 @@ catalog:
   "@opentelemetry/api": 1.10.0
   "@opentelemetry/exporter-prometheus": 0.303.0
   "@opentelemetry/sdk-metrics": 3.2.0
+  "@types/damerau-levenshtein": 1.0.2
+  "@types/ms": 2.1.0
   "@valkey/valkey-glide": 2.6.2
   "@vitest/coverage-v8": 5.1.2
   "@xterm/headless": 6.0.0
   bullmq: 6.9.14
   commander: 15.1.0
+  damerau-levenshtein: 1.0.8
   eventemitter3: 5.0.4
   fast-check: 5.0.1
+  fast-json-patch: 3.2.2
   generic-pool: 3.9.0
   # One copy with the one that an application and its other packages have.
   ioredis: ~6.2.0
   iovalkey: 0.4.0
   lru.min: 1.1.5
+  ms: 2.1.3
   publint: 0.3.25
   pure-rand: 8.4.2
   redis: 6.4.0
   standard-as-callback: 2.1.0
+  valibot: 1.6.0
   vitest: 5.1.2
   yaml: 2.9.1
   yarn: 1.22.22

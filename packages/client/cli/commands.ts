@@ -1,52 +1,42 @@
-/** One option of the command line: what `parseArgs` has to know, and what the help says. */
-export interface Option {
-  readonly type: 'string' | 'boolean'
-  readonly short?: string
+/** What the help and the completion scripts say of an option. */
+export interface OptionHelp {
   readonly multiple?: boolean
-  /** What stands for its value in the help. */
+  /** The placeholder of its value. An option without one is a switch. */
   readonly value?: string
   readonly summary: string
 }
 
-/** Every option there is. */
+/** Every option, apart from `--help` and `--version`. */
 export const OPTIONS = {
-  sentinels: { type: 'string', value: 'HOST:PORT,...', summary: 'sentinel addresses' },
-  url: { type: 'string', value: 'URL', summary: 'a redis+sentinel:// URL' },
-  service: { type: 'string', value: 'NAME', summary: "the sentinels' Kubernetes Service (NAME_SERVICE_HOST)" },
-  name: { type: 'string', value: 'NAME', summary: 'the master name (default: mymaster)' },
+  sentinels: { value: 'HOST:PORT,...', summary: 'sentinel addresses' },
+  url: { value: 'URL', summary: 'a redis+sentinel:// URL' },
+  service: { value: 'NAME', summary: "the sentinels' Kubernetes Service (NAME_SERVICE_HOST)" },
+  name: { value: 'NAME', summary: 'the master name (default: mymaster)' },
   timeout: {
-    type: 'string',
     value: 'TIME',
     summary: 'time limit, such as 500ms or 2m; milliseconds without a unit (default: 3s; switchover: 20s)',
   },
-  json: { type: 'boolean', summary: 'print JSON' },
+  json: { summary: 'print JSON' },
   check: {
-    type: 'boolean',
     summary: 'exit with 1 without a sentinel majority, the quorum, a single writable master or a promotable replica',
   },
   ready: {
-    type: 'boolean',
     summary: 'like --check, but every server must be up, with all data and complete files; for rolling restarts',
   },
   accept: {
-    type: 'string',
     multiple: true,
     value: 'CODE,...',
     summary: 'do not fail for the warnings with these codes; can be repeated',
   },
-  to: { type: 'string', value: 'HOST:PORT', summary: 'the replica to promote (default: the one Sentinel prefers)' },
-  'dry-run': { type: 'boolean', summary: 'check the preconditions and change nothing' },
-  'accept-data-loss': { type: 'boolean', summary: 'promote the best reachable node, and give up what it lacks' },
-  help: { type: 'boolean', short: 'h', summary: 'print this help' },
-  version: { type: 'boolean', short: 'v', summary: 'print the version' },
+  to: { value: 'HOST:PORT', summary: 'the replica to promote (default: the one Sentinel prefers)' },
+  'dry-run': { summary: 'check the preconditions and change nothing' },
+  'accept-data-loss': { summary: 'promote the best reachable node, and give up what it lacks' },
 } as const
 
 export type OptionName = keyof typeof OPTIONS
 
 /** Those that every command has: where the sentinels are, and how long they are waited for. */
 export const ADDRESS: readonly OptionName[] = ['sentinels', 'url', 'service', 'name', 'timeout']
-
-export const ALWAYS: readonly OptionName[] = ['help', 'version']
 
 /** What the help says of a command, and which options it has beside those that all have. */
 interface CommandHelp {

@@ -1,4 +1,4 @@
-import { ADDRESS, ALWAYS, COMMANDS, type CommandName, OPTIONS, type Option, type OptionName } from './commands.js'
+import { ADDRESS, COMMANDS, type CommandName, OPTIONS, type OptionHelp, type OptionName } from './commands.js'
 
 export const SHELLS = ['bash', 'zsh', 'fish'] as const
 
@@ -6,12 +6,10 @@ export type Shell = (typeof SHELLS)[number]
 
 const NAMES = Object.keys(COMMANDS) as CommandName[]
 
-const optionsOf = (command: CommandName): OptionName[] => [...COMMANDS[command].options, ...ADDRESS, ...ALWAYS]
+const optionsOf = (command: CommandName): OptionName[] => [...COMMANDS[command].options, ...ADDRESS]
 
 const flagsOf = (command: CommandName): string =>
-  optionsOf(command)
-    .map((name) => `--${name}`)
-    .join(' ')
+  [...optionsOf(command), 'help', 'version'].map((name) => `--${name}`).join(' ')
 
 const cases = (indent: string, wordsOf: (command: CommandName) => string): string =>
   NAMES.map((name) => `${indent}${name}) ${wordsOf(name)} ;;`).join('\n')
@@ -50,12 +48,14 @@ compdef _switchmaster switchmaster
 const fish = (): string => {
   const line = (rest: string): string => `complete -c switchmaster ${rest}`
   const option = (command: CommandName, name: OptionName): string => {
-    const { short, type, summary }: Option = OPTIONS[name]
-    const flags = `${short ? `-s ${short} ` : ''}-l ${name}${type === 'string' ? ' -r' : ''}`
+    const { value, summary }: OptionHelp = OPTIONS[name]
+    const flags = `-l ${name}${value ? ' -r' : ''}`
     return line(`-n '__fish_seen_subcommand_from ${command}' ${flags} -d '${quoted(summary)}'`)
   }
   return [
     line('-f'),
+    line('-s h -l help'),
+    line('-s v -l version'),
     ...NAMES.map((name) => line(`-n __fish_use_subcommand -a ${name} -d '${quoted(COMMANDS[name].summary)}'`)),
     ...NAMES.flatMap((command) => optionsOf(command).map((name) => option(command, name))),
     line(`-n '__fish_seen_subcommand_from completion' -a '${SHELLS.join(' ')}'`),

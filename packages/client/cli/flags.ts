@@ -1,4 +1,4 @@
-import { parseArgs } from 'node:util'
+import { type Command, CommanderError } from 'commander'
 import { SwitchmasterError } from '#library/base/errors.js'
 import { parseAddressList } from '#library/options/address.js'
 import { checkOption } from '#library/options/known-options.js'
@@ -8,8 +8,9 @@ import { unquote } from '#library/options/text.js'
 import { suggest } from '#library/options/typos.js'
 import { parseUrl } from '#library/options/url.js'
 import { readSwitchoverOptions } from '#library/switchover/options.js'
-import { ADDRESS, ALWAYS, COMMANDS, type CommandName, OPTIONS } from './commands.js'
+import { COMMANDS, type CommandName, OPTIONS } from './commands.js'
 import { SHELLS } from './completion.js'
+import { defineProgram } from './program.js'
 import { parseDuration } from './quantities.js'
 
 /** What the command line says. */
@@ -34,15 +35,13 @@ export interface Flags {
 /** What is to be done. */
 export type Request =
   | { readonly type: 'run'; readonly command: CommandName; readonly flags: Flags; readonly warning?: string }
-  | { readonly type: 'help'; readonly command?: CommandName }
+  | { readonly type: 'help'; readonly text: string }
   | { readonly type: 'version' }
   | { readonly type: 'misuse'; readonly reason: string }
 
 const DEFAULT_TIMEOUT_MS = 3000
 const SWITCHOVER_TIMEOUT_MS = 20_000
 const LONGEST_TIMEOUT_MS = 3_600_000
-
-const isCommand = (name: string): name is CommandName => Object.hasOwn(COMMANDS, name)
 
 export class Misuse extends Error {}
 
@@ -87,7 +86,7 @@ const checkAddress = ({ sentinels, url, service, name }: Address): void => {
   checkOption('name', name, '--name')
 }
 
-const addressOf = ({ sentinels, url, service, name }: { [K in keyof Address]: string | undefined }): Address => ({
+const addressOf = ({ sentinels, url, service, name }: Address): Address => ({
   ...(sentinels === undefined ? {} : { sentinels: unquote(sentinels) }),
   ...(url === undefined ? {} : { url: unquote(url) }),
   ...(service === undefined ? {} : { service: unquote(service) }),
@@ -111,65 +110,69 @@ export const unknown = (what: string, given: string, known: readonly string[]): 
   return `Unknown ${what} ${show(given)}${meant ? `: did you mean '${meant}'?` : '.'}`
 }
 
-const read = (args: readonly string[]): Request => {
-  const { values, positionals } = parseArgs({ args: [...args], options: OPTIONS, allowPositionals: true })
-  const [command, ...more] = positionals
-  if (values.version) return { type: 'version' }
-  if (command === undefined || command === 'help') {
-    if (values.help || command === 'help') return { type: 'help' }
-    throw new Misuse('Expected a command.')
-  }
-  if (!isCommand(command)) throw new Misuse(unknown('command', command, Object.keys(COMMANDS)))
-  if (values.help) return { type: 'help', command }
-  checkOperands(command, more)
-  const known: readonly string[] = [...COMMANDS[command].options, ...ADDRESS, ...ALWAYS]
-  const stranger = Object.keys(values).find((option) => !known.includes(option))
-  if (stranger) throw new Misuse(`'${command}' has no option --${stranger}.`)
+interface Values extends Address {
+  readonly timeout?: string
+  readonly to?: string
+  readonly json?: boolean
+  readonly check?: boolean
+  readonly ready?: boolean
+  readonly dryRun?: boolean
+  readonly acceptDataLoss?: boolean
+  readonly accept?: readonly string[]
+}
+
+const requestOf = (command: CommandName, chosen: Command): Request => {
+  const values = chosen.optsWithGlobals<Values>()
+  checkOperands(command, chosen.args)
+  const given = chosen.parent?.options.filter((option) => option.attributeName() in values) ?? []
+  const stranger = given.find(({ long }) => !chosen.options.some((option) => option.long === long))
+  if (stranger) throw new Misuse(`'${command}' has no option ${stranger.long}.`)
   const address = addressOf(values)
   checkAddress(address)
-  const { json = false, ready = false, check = ready, timeout, 'dry-run': dryRun = false } = values
+  const { json = false, ready = false, check = ready, timeout, dryRun = false, acceptDataLoss = false } = values
   const to = values.to && unquote(values.to)
   const timeoutMs = parseTimeout(command, timeout)
   if (command === 'switchover') checkSwitchover(to, timeoutMs)
   const accept = (values.accept ?? []).flatMap((list) => parseList(list, String, String))
-  const flags = {
-    ...address,
-    ...(to === undefined ? {} : { to }),
-    timeoutMs,
-    json,
-    check,
-    ready,
-    dryRun,
-    acceptDataLoss: values['accept-data-loss'] ?? false,
-    accept,
-    operands: more,
-  }
-  return { type: 'run', command, flags, ...unitWarning(timeout) }
+  const flags = { ...address, timeoutMs, json, check, ready, dryRun, acceptDataLoss, accept, operands: chosen.args }
+  return { type: 'run', command, flags: to === undefined ? flags : { ...flags, to }, ...unitWarning(timeout) }
 }
 
-const isFromParseArgs = (error: unknown): error is Error =>
-  error instanceof Error && 'code' in error && String(error.code).startsWith('ERR_PARSE_ARGS')
-
-/** What `parseArgs` says in three sentences. */
-const inShort = ({ message }: Error): string => {
-  const [option = ''] = /--?[\w-]+/.exec(message) ?? []
-  if (message.startsWith('Unknown')) {
-    return unknown(
-      'option',
-      option,
-      Object.keys(OPTIONS).map((name) => `--${name}`),
-    )
-  }
-  return message.includes('does not take') ? `Expected no value for ${option}.` : `Expected a value after ${option}.`
+/** commander would quote the whole argument, which may hold a password. */
+const reasonOf = ({ code, message }: CommanderError, [first = '']: readonly string[]): string => {
+  if (code === 'commander.help') return 'Expected a command.'
+  if (code === 'commander.unknownCommand') return unknown('command', first, Object.keys(COMMANDS))
+  if (code !== 'commander.unknownOption') return `${message.replace(/^error: o/, 'O').replace(/\.$/, '')}.`
+  const [, option = ''] = /'(--[\w-]*|-.)/.exec(message) ?? []
+  if (Object.hasOwn(OPTIONS, option.slice(2))) return `Expected no value for ${option}.`
+  return unknown(
+    'option',
+    option,
+    [...Object.keys(OPTIONS), 'help', 'version'].map((name) => `--${name}`),
+  )
 }
 
-/** Never throws: what cannot be understood is a request of its own. */
-export const readFlags = (args: readonly string[]): Request => {
+/** Never throws: what cannot be understood is a request of its own. `columns` is the width of the help. */
+export const readFlags = (args: readonly string[], columns = 100): Request => {
+  let text = ''
+  let request: Request | undefined
+  const program = defineProgram(
+    args,
+    columns,
+    (more) => {
+      text += more
+    },
+    (name, command) => {
+      request = requestOf(name, command)
+    },
+  )
   try {
-    return read(args)
+    program.parse(args, { from: 'user' })
   } catch (error) {
-    if (isFromParseArgs(error)) return { type: 'misuse', reason: inShort(error) }
     if (error instanceof Misuse || error instanceof SwitchmasterError) return { type: 'misuse', reason: error.message }
-    throw error
+    if (!(error instanceof CommanderError)) throw error
+    if (error.code === 'commander.version') return { type: 'version' }
+    if (error.exitCode !== 0) return { type: 'misuse', reason: reasonOf(error, program.args) }
   }
+  return request ?? { type: 'help', text }
 }

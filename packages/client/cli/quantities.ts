@@ -1,4 +1,4 @@
-import { parseNumber } from '#library/options/text.js'
+import toMilliseconds, { type StringValue } from 'ms'
 
 const UNITS = ['B', 'kB', 'MB', 'GB', 'TB'] as const
 
@@ -9,19 +9,9 @@ export const bytes = (count: number): string => {
   return `${step > 0 && value < 10 ? value.toFixed(1) : Math.round(value)} ${UNITS[step]}`
 }
 
-const UNIT_MS: Readonly<Record<string, number>> = { ms: 1, s: 1000, sec: 1000, m: 60_000, min: 60_000, h: 3_600_000 }
-const TERM = /(\d+(?:\.\d+)?) ?(ms|sec|s|min|m|h) ?/g
-
-/** Reads `500ms`, `1.5s` or `1m30s` as milliseconds, which a number without a unit is too. NaN for anything else. */
-export const parseDuration = (typed: string): number => {
-  const text = typed.trim().toLowerCase()
-  if (/^\d+$/.test(text)) return Number(text)
-  if (text === '' || text.replace(TERM, '') !== '') return Number.NaN
-  const terms = [...text.matchAll(TERM)].map(([, amount = '', unit = '']) =>
-    unit === 'ms' ? Number(parseNumber(amount)) : Number(amount) * (UNIT_MS[unit] ?? 0),
-  )
-  return Math.round(terms.reduce((sum, ms) => sum + ms))
-}
+/** Reads `500ms`, `1.5s` or `2m` as milliseconds, or returns NaN. `30.000` could mean thirty thousand, and is refused. */
+export const parseDuration = (text: string): number =>
+  /\.\d+ *(ms)?$/i.test(text) ? Number.NaN : Math.round(toMilliseconds((text || '?') as StringValue))
 
 const TIME_UNITS = [
   [86_400_000, 'd'],

@@ -2,15 +2,11 @@ import { SwitchmasterError } from '#library/base/errors.js'
 import type { CommandName } from './commands.js'
 import { completion, type Shell } from './completion.js'
 import { type Flags, Misuse, readFlags } from './flags.js'
-import { help } from './help.js'
 import { printable, withPrintableOutput } from './printable.js'
 import type { ExitCode, Surroundings } from './surroundings.js'
 
 /** The version of this package. */
 export const version = (): string => (require('#package.json') as { version: string }).version
-
-/** What a text is made for that goes into a file or a pipe. */
-const COLUMNS = 100
 
 /** Each command is loaded when it is called: what one needs is not to slow the others down. */
 const perform = async (command: CommandName, flags: Flags, surroundings: Surroundings): Promise<ExitCode> => {
@@ -46,15 +42,15 @@ const sentence = (message: string): string => `switchmaster: ${printable(message
 
 /** Does what the command line asks for. Rejects only where the program itself is at fault. */
 export const run = async (args: readonly string[], surroundings: Surroundings): Promise<ExitCode> => {
-  const { stdout, stderr, columns = COLUMNS } = surroundings
+  const { stdout, stderr, columns } = surroundings
   const misuse = (reason: string): ExitCode => {
     stderr(sentence(`${reason} See switchmaster --help.`))
     return 2
   }
-  const request = readFlags(args)
+  const request = readFlags(args, columns)
   switch (request.type) {
     case 'help':
-      stdout(help(request.command, columns))
+      stdout(request.text)
       return 0
     case 'version':
       stdout(`${version()}\n`)

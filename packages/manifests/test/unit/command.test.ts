@@ -165,7 +165,7 @@ describe('switchmaster-manifests', () => {
     const read = (args: string) => readFlags(args.split(' '), {})
     const plain = read('apply --timeout 90 --down-after-ms 2500 --failover-timeout-ms 60000')
     expect(plain).toMatchObject({ flags: { timeoutMs: 90_000, options: { downAfterMs: 2500 } } })
-    expect(read('apply --timeout 1m30s --down-after-ms 2.5S --failover-timeout-ms 1min')).toEqual(plain)
+    expect(read('apply --timeout 1.5m --down-after-ms 2.5S --failover-timeout-ms 1min')).toEqual(plain)
   })
 
   it('advises kubectl commands that reach the same cluster', () => {

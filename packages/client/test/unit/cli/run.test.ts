@@ -84,8 +84,14 @@ describe('switchmaster', () => {
     [['env', '--nonsense'], "Unknown option '--nonsense'. See"],
     [['env', '--jsn'], "Unknown option '--jsn': did you mean '--json'? See"],
     [['env', '--json=1'], 'Expected no value for --json. See'],
-    [['env', '--timeout'], 'Expected a value after --timeout. See'],
-    [['env', '--timeout', '--json'], 'Expected a value after --timeout. See'],
+    [['env', '--timeout'], "Option '--timeout <TIME>' argument missing. See"],
+    [['switchover', '--name', '--dry-run'], 'Expected a value, not an option. See'],
+    [['env', '--password=hunter2'], "Unknown option '--password'. See"],
+    [['-phunter2', 'env'], "Unknown option '-p'"],
+    [['redis://:hunter2@h'], 'Unknown command'],
+    [['env', '--timeout', '1m30s'], 'Expected --timeout'],
+    [['env', '--timeout', '30.000'], 'Expected --timeout'],
+    [['env', '--timeout', ''], 'Expected --timeout'],
     [['env', '--check'], "'env' has no option --check."],
     [
       ['env', '--timeout', 'soon'],
@@ -108,6 +114,7 @@ describe('switchmaster', () => {
     const { exitCode, stdout, stderr } = await runIn({}, ...args)
     expect({ exitCode, stdout }).toEqual({ exitCode: 2, stdout: '' })
     expect(stderr).toContain(reason)
+    expect(stderr).not.toContain('hunter2')
     expect(stderr).toMatch(/^switchmaster: [^\n]*See switchmaster --help\.\n$/)
   })
 
@@ -122,11 +129,10 @@ describe('switchmaster', () => {
     ['1500ms', 1500],
     ['1.5s', 1500],
     ['"2 S"', 2000],
-    ['1m30s', 90_000],
     ['2min', 120_000],
     ['1h', 3_600_000],
   ])('reads --timeout %s as %d ms', (text, timeoutMs) => {
-    expect(readFlags(['master', '--timeout', text])).toMatchObject({ flags: { timeoutMs } })
+    expect(readFlags(['--timeout', text, 'master'])).toMatchObject({ flags: { timeoutMs } })
   })
 
   it('names the flag, not the variable or option behind it', async () => {
