@@ -6,21 +6,21 @@ import { readText } from './text-file.js'
 /** The kubeconfig that the flags mean. */
 export const loadKubeConfig = async (file: string | undefined, context: string | undefined): Promise<KubeConfig> => {
   const { KubeConfig } = await import('@kubernetes/client-node')
-  // The library reads files as UTF-8 only. kubectl also reads UTF-16, and so does this.
-  class AnyEncoding extends KubeConfig {
+  // The library would report another encoding as a YAML error.
+  class TextConfig extends KubeConfig {
     override loadFromFile(path: string): void {
       this.loadFromString(readText(path))
       this.makePathsAbsolute(dirname(path))
     }
   }
-  const kubeConfig = new AnyEncoding()
+  const kubeConfig = new TextConfig()
   const [first, ...others] =
     file === undefined ? (process.env.KUBECONFIG ?? '').split(delimiter).filter(Boolean) : [file]
   try {
     if (first === undefined) kubeConfig.loadFromDefault()
     else kubeConfig.loadFromFile(first)
     for (const path of others) {
-      const other = new AnyEncoding()
+      const other = new TextConfig()
       other.loadFromFile(path)
       kubeConfig.mergeConfig(other)
     }

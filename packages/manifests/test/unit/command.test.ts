@@ -47,10 +47,15 @@ describe('switchmaster-manifests', () => {
       writeFileSync(join(folder, 'mine.conf'), 'maxmemory 1gb\n')
       expect((await command(`render --redis-conf ${folder}/mine.conf`)).stdout).toContain('maxmemory 1gb')
       const clean = await command(`render --redis-conf ${folder}/mine.conf`)
-      for (const encoding of ['utf8', 'utf16le'] as const) {
+      const savedAs = (encoding: BufferEncoding) => {
         writeFileSync(join(folder, 'windows.conf'), '\uFEFFmaxmemory 1gb\r\n', encoding)
-        expect(await command(`render --redis-conf ${folder}/windows.conf`)).toEqual(clean)
+        return command(`render --redis-conf ${folder}/windows.conf`)
       }
+      expect(await savedAs('utf8')).toEqual(clean)
+      expect(await savedAs('utf16le')).toMatchObject({
+        exitCode: 1,
+        stderr: expect.stringContaining('save it as UTF-8'),
+      })
       expect(await command(`render --redis-conf ${folder}/other.conf`)).toMatchObject({
         exitCode: 1,
         stderr: expect.stringMatching(/other.conf cannot be read: .* \(OPTIONS_INVALID\)/),

@@ -25,12 +25,15 @@ const fileWith = (text: string, encoding: BufferEncoding): string => {
 }
 
 test('the files of KUBECONFIG may have byte order marks', async () => {
-  const files = (['utf8', 'utf16le'] as const).map((name) =>
-    fileWith(`\uFEFFapiVersion: v1\r\ncontexts:\r\n- { name: ${name}, context: { cluster: c } }\r\n`, name),
+  const files = ['a', 'b'].map((name) =>
+    fileWith(`\uFEFFapiVersion: v1\r\ncontexts:\r\n- { name: ${name}, context: { cluster: c } }\r\n`),
   )
   vi.stubEnv('KUBECONFIG', files.join(delimiter))
   const kubeConfig = await loadKubeConfig(undefined, undefined)
-  expect(kubeConfig.getContexts().map(({ name }) => name)).toEqual(['utf8', 'utf16le'])
+  expect(kubeConfig.getContexts().map(({ name }) => name)).toEqual(['a', 'b'])
+  await expect(loadKubeConfig(fileWith('\uFEFFapiVersion: v1', 'utf16le'), undefined)).rejects.toThrow(
+    'save it as UTF-8',
+  )
 })
 
 test('a syntax error does not show the credentials around it', async () => {

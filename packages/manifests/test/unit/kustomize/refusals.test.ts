@@ -34,11 +34,11 @@ it.each([
   ],
   [
     'patches: [{ target: { kind: Service }, patch: "[{op: remove, path: /spec/absent}]" }]',
-    /the path \/spec\/absent does not exist/,
+    /fails at remove \/spec\/absent: .* does not exist\.$/,
   ],
   [
     'patches: [{ target: { kind: Service }, patch: "[{op: test, path: /kind, value: Pod}]" }]',
-    /fails the patch's test operation/,
+    /fails at test \/kind: Test operation failed\.$/,
   ],
   [
     'patches: [{ target: { kind: Service }, patch: "{spec: {$setElementOrder: []}}" }]',
