@@ -67,11 +67,14 @@ export interface ResolvedCache extends CacheLimits, CacheKeys {
 const MOST_ENTRIES = 10_000_000
 
 /** These remain of a list in another form, a comment or an unexpanded variable, and would match no key. */
-const NOT_A_PREFIX = /["'`\u2018-\u201D]|\\[nrt]|:\||^#|^\$[({A-Z]|^\[[^\]]*$|^[^[]*\]$/
+const NOT_A_PREFIX = /["'`\u2018-\u201D\uFF0C\uFF1B]|\\[nrt]|:\||^#|^-$|^\[[^\]]*$|^\$[({A-Z]|^[^[]*\]$|^[^{]*\}$/
+
+/** Helm and shells write lists like this. */
+const ENCLOSED = /^(\[[^\]]*\]|\([^)]*\))$/
 
 const parsePrefixes = (text: string, what: string): unknown[] => {
   const readPrefix = (item: string): string => {
-    if (!NOT_A_PREFIX.test(item) && parseBoolean(text) === undefined) return item
+    if (!NOT_A_PREFIX.test(item) && !ENCLOSED.test(text) && parseBoolean(text) === undefined) return item
     throw configError(
       `Expected ${what} to be a list of key prefixes, such as user:,config:, got ${show(text)}. ` +
         'For a prefix with unusual characters, write a JSON array.',

@@ -52,6 +52,8 @@ export interface OptionSources {
   readonly readFile: ReadFile
 }
 
+const NOT_UTF8 = 'it is not UTF-8 text. Save it as UTF-8.'
+
 const readSecretFile = (variable: string, path: string, readFile: ReadFile, mayBeEmpty: boolean): string => {
   const unreadable = (reason: string, cause?: unknown): Error =>
     configError(`Cannot read the file in ${variable}, '${path}': ${reason}`, cause)
@@ -59,9 +61,10 @@ const readSecretFile = (variable: string, path: string, readFile: ReadFile, mayB
   try {
     text = readFile(path)
   } catch (cause) {
-    throw unreadable(cause instanceof Error ? cause.message : String(cause), cause)
+    const isOtherEncoding = (cause as NodeJS.ErrnoException)?.code === 'ERR_ENCODING_INVALID_ENCODED_DATA'
+    throw unreadable(isOtherEncoding ? NOT_UTF8 : cause instanceof Error ? cause.message : String(cause), cause)
   }
-  if (text.includes('\0')) throw unreadable('it contains NUL characters, as UTF-16 does. Save it as UTF-8.')
+  if (text.includes('\0')) throw unreadable(NOT_UTF8)
   // Editors add a byte order mark and a final newline, which are never part of the secret.
   const value = withoutBom(text).replace(/[\r\n]+$/, '')
   if (value === '' && !mayBeEmpty) throw configError(`The file that ${variable} names, '${path}', is empty.`)
@@ -111,7 +114,6 @@ interface Located {
   readonly layer: Layer
   /** The URL asks for TLS. */
   readonly tls: boolean
-  readonly warnings?: readonly string[]
 }
 
 export const DEFAULT_SERVICE = 'redis-sentinel'
@@ -159,10 +161,10 @@ const url = (surroundings: OptionSources): Located | undefined => {
   const { source } = found
   const text = found.read()
   if (text === '') throw configError(`Expected a URL in ${source}, got only white space.`)
-  const { values, tls, warnings } = parseUrl(text, source)
+  const { values, tls } = parseUrl(text, source)
   // `redis://user@host` leaves the password to REDIS_PASSWORD.
   if (values.password === '') delete values.password
-  return { layer: { source, values: tls === false ? { ...values, tls } : values }, tls: tls === true, warnings }
+  return { layer: { source, values: tls === false ? { ...values, tls } : values }, tls: tls === true }
 }
 
 const pod = (name: string, { env }: OptionSources): Located | undefined =>

@@ -179,15 +179,8 @@ export const OWN_NAMES: readonly string[] = Object.keys(OURS)
 /** The options that only a client with sentinels has, or that this package adds. */
 export const CHECKED_NAMES: readonly string[] = [...Object.keys(SENTINEL), ...OWN_NAMES]
 
-/** The options that the first release had. A name close to a later one may be in use for something else. */
-export const ORIGINAL_NAMES: readonly string[] = [
-  ...Object.keys(SENTINEL),
-  'service',
-  'timing',
-  'failover',
-  'resend',
-  'joinWrites',
-]
+/** The options that say which servers to use, and how. A client that ignored one would talk to others, or without TLS. */
+export const SERVER_NAMES: readonly string[] = [...Object.keys(SENTINEL), 'service']
 
 /** What other clients call these options, in lower case. */
 export const ALIASES: ReadonlyMap<string, string> = new Map([

@@ -1,4 +1,3 @@
-import { isIPv6 } from 'node:net'
 import { unquote } from './text.js'
 
 const parseJson = (text: string): unknown => {
@@ -9,14 +8,8 @@ const parseJson = (text: string): unknown => {
   }
 }
 
-/** `[a b]` as Helm prints a list, `{a,b}` as its `--set` takes one, and a shell's `(a b)`. `{a}` is a hash tag. */
-const ENCLOSED = /^(?:\[((?:[^[\]]|\[[^[\]]*\])*)\]|\{([^{},]*,[^{}]*)\}|\(([^()]*)\))$/
-
-const withoutBrackets = (list: string): string =>
-  isIPv6(list.slice(1, -1).replace(/%.*$/, '')) && list.startsWith('[') ? list : list.replace(ENCLOSED, '$1$2$3')
-
 /**
- * Reads a JSON array, a YAML list, or items between commas, semicolons or white space, with or without quotes and brackets.
+ * Reads a JSON array, or items between commas, semicolons or white space, with or without quotes.
  * The entries of a JSON array go to `readJson` as they are, so only they can contain a separator.
  */
 export const parseList = <T>(
@@ -27,9 +20,8 @@ export const parseList = <T>(
   const list = unquote(text)
   const json = parseJson(list)
   if (Array.isArray(json)) return json.map((entry, index) => readJson(entry, index))
-  return withoutBrackets(list)
-    .replace(/^[ \t]*-[ \t]+/gm, '')
-    .split(/[,;\s\uFF0C\uFF1B]+/)
+  return list
+    .split(/[,;\s]+/)
     .map(unquote)
     .filter((item) => item !== '')
     .map((item) => readItem(item))

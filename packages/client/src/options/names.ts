@@ -2,7 +2,7 @@ import { configError } from '../base/errors.js'
 import { CACHE } from './cache.js'
 import { FAILOVER, JOURNAL, TIMING } from './defaults.js'
 import type { Check, Group } from './group.js'
-import { ALIASES, KIND_OF_OPTION, ORIGINAL_NAMES, optionNamed } from './known-options.js'
+import { ALIASES, KIND_OF_OPTION, optionNamed, SERVER_NAMES } from './known-options.js'
 import type { Values } from './layers.js'
 import { DURABLE, MARKER } from './once.js'
 import { POOL } from './pool.js'
@@ -65,10 +65,10 @@ export const misplaced = (name: string, paths: readonly string[]): string =>
   `Unknown option '${name}' is ignored: ${write(paths)}`
 
 const checkTopLevel = (name: string, names: readonly string[]): string[] => {
-  const meant = ALIASES.get(name.toLowerCase()) ?? suggest(name, ORIGINAL_NAMES) ?? suggest(name, TOP_LEVEL)
+  const meant = ALIASES.get(name.toLowerCase()) ?? suggest(name, SERVER_NAMES) ?? suggest(name, TOP_LEVEL)
   // Beside the option that it looks like, it is there for somebody else.
   if (meant && names.includes(meant)) return []
-  if (meant && ORIGINAL_NAMES.includes(meant)) throw configError(`Unknown option '${name}': did you mean '${meant}'?`)
+  if (meant && SERVER_NAMES.includes(meant)) throw configError(`Unknown option '${name}': did you mean '${meant}'?`)
   const paths = nestedLike(name).filter((path) => name.includes('.') || !COMMON.includes(leafOf(path)))
   if (paths.length > 0) return [misplaced(name, paths)]
   const [group = ''] = name.split('.')
@@ -89,8 +89,8 @@ const refuseStrays = (values: Values): void => {
 }
 
 /**
- * Finds the options that are misspelt, in the wrong group or written with dots. It throws for those that every release has
- * refused, and returns warnings for the others. Any other unknown option passes, as it does in ioredis.
+ * Finds the options that are misspelt, in the wrong group or written with dots. It throws for those that select the
+ * servers, and returns warnings for the others. Any other unknown option passes, as it does in ioredis.
  */
 export const checkNames = (values: Values): string[] => {
   refuseStrays(values)

@@ -42,7 +42,6 @@ interface Given extends Merged {
   readonly plainTls: boolean
   /** A URL is an address, even one that leaves the host to its default. */
   readonly fromUrl: boolean
-  readonly warnings: readonly string[]
 }
 
 /** Converts the value of each known option. */
@@ -57,7 +56,6 @@ const mapValues = <T extends Merged>(merged: T, convert: (option: KnownOption, v
 const readArguments = (passed: readonly unknown[]): Given => {
   const args = passed.slice(0, 3)
   const layers: Layer[] = []
-  const warnings: string[] = []
   const tlsOff: Layer[] = []
   let tlsScheme = false
   let plainTls = false
@@ -68,8 +66,7 @@ const readArguments = (passed: readonly unknown[]): Given => {
       layers.push({ source: 'options', values: arg as Values })
     } else if (typeof arg === 'string') {
       const isUrl = arg.includes('://')
-      const { values, tls, warnings: more } = parseUrl(arg, 'the arguments of new Redis()')
-      warnings.push(...more)
+      const { values, tls } = parseUrl(arg, 'the arguments of new Redis()')
       layers.push({ source: isUrl ? 'URL' : 'arguments', values })
       fromUrl ||= isUrl
       if (values.sentinels) tlsScheme ||= tls === true
@@ -85,7 +82,7 @@ const readArguments = (passed: readonly unknown[]): Given => {
   const said = merge([...layers, ...tlsOff])
   // Last, so that options which say more of TLS win, whichever side of the URL they stand on.
   const merged = plainTls ? fillIn(said, { source: 'URL', values: { tls: true } }) : said
-  return { ...mapValues(merged, meaningOf), tlsScheme, plainTls, fromUrl, warnings }
+  return { ...mapValues(merged, meaningOf), tlsScheme, plainTls, fromUrl }
 }
 
 const optionIn = <T>({ values, sources }: Merged, name: string): T =>
@@ -102,7 +99,6 @@ interface Settings {
   /** Whether the scheme of the URL asks for TLS. */
   readonly tlsScheme: boolean
   readonly environment?: OptionSources
-  readonly warnings?: readonly string[]
 }
 
 const gather = (given: Given, environment: OptionSources): Settings => {
@@ -111,8 +107,8 @@ const gather = (given: Given, environment: OptionSources): Settings => {
     return { merged: given, tlsScheme: given.tlsScheme }
   }
   const isStandalone = asksForStandalone(withStandaloneVariable(given, environment.env))
-  const { layer, tls, warnings = [] } = locate(service, environment, isStandalone)
-  return { merged: fillIn(given, layer), tlsScheme: tls, environment, warnings }
+  const { layer, tls } = locate(service, environment, isStandalone)
+  return { merged: fillIn(given, layer), tlsScheme: tls, environment }
 }
 
 const resolvePlain = (merged: Merged, sources: SecretSources, ioredis: RedisOptions): ResolvedPlain => {
@@ -310,8 +306,6 @@ export const resolve = (args: readonly unknown[], env: Environment, readFile: Re
   const resolved = interpret({ ...settings, merged }, env)
   const warnings = [
     ...misplaced,
-    ...given.warnings,
-    ...(settings.warnings ?? []),
     ...warningsFor(resolved, { merged, urlAsksForTls: given.plainTls }),
     ...(isCopy ? [] : [...standaloneWarnings(merged), ...markerWarnings(merged.values)]),
     ...(isCopy ? [] : overrideWarnings(resolved, merged, { env, readFile })),

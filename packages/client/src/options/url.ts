@@ -5,7 +5,7 @@ import { ALIASES, CHECKED_NAMES, KIND_OF_OPTION, optionNamed } from './known-opt
 import type { Values } from './layers.js'
 import type { Seed } from './resolved.js'
 import { show } from './show.js'
-import { numberWarnings, unquote } from './text.js'
+import { unquote } from './text.js'
 import { suggest } from './typos.js'
 
 /** A URL of any kind, as options. */
@@ -396,7 +396,8 @@ const parseOne = (url: string, from: string): ParsedUrl => {
   return sentinel ? parseSentinelUrl(url.slice(prefix.length), sentinel, from) : parsePlainUrl(url, from)
 }
 
-const parseUrls = (text: string, from: string): ParsedUrl => {
+/** The one parser for a string passed to `new Redis()`, for `REDIS_URL` and for `--url`. `from` names it in errors. */
+export const parseUrl = (text: string, from: string): ParsedUrl => {
   const urls = unquote(text)
     .split(BEFORE_NEXT_URL)
     .map((url, index, all) => parseOne(index < all.length - 1 ? url.trimEnd().replace(/[;,]$/, '') : url, from))
@@ -407,16 +408,3 @@ const parseUrls = (text: string, from: string): ParsedUrl => {
     `Expected one URL in ${from}, got several: for sentinels, write redis+sentinel://host,host/master-name.`,
   )
 }
-
-const warningsFor = (text: string, from: string): string[] =>
-  splitQuery(splitAt(unquote(text), '?')[1] ?? '')
-    .filter((parameter) => optionNamed(optionOf(parameter) ?? '').kind === 'number')
-    .flatMap(({ name, encoded = '' }) =>
-      numberWarnings(decodeParameter(encoded).trim(), `${name} in the URL in ${from}`),
-    )
-
-/** The one parser for a string passed to `new Redis()`, for `REDIS_URL` and for `--url`. `from` names it in errors. */
-export const parseUrl = (text: string, from: string): ParsedUrl & { readonly warnings: readonly string[] } => ({
-  ...parseUrls(text, from),
-  warnings: warningsFor(text, from),
-})

@@ -10,7 +10,7 @@ import { type PoolSettings, resolvePool } from './pool.js'
 import { resolve } from './resolve.js'
 import type { Provenance } from './resolved.js'
 import { show } from './show.js'
-import { commentWarnings, isOff, lookUp, numberWarnings, parseBoolean, readTextFile, unquote } from './text.js'
+import { commentWarnings, isOff, lookUp, parseBoolean, readTextFile, unquote } from './text.js'
 import type { Environment, Options } from './types.js'
 import { suggest } from './typos.js'
 import { emitWarnings } from './warnings.js'
@@ -160,10 +160,7 @@ export const readVariables = (env: Environment): Variables => {
   const options: Values = {}
   for (const variable of set) assign(options, variable.option.split('.'), variable)
   if (set.length > 0) check(options, set)
-  const warnings = set.flatMap((variable) =>
-    typeof variable.value === 'number' ? numberWarnings(textOf(variable.name), variable.name) : textWarnings(variable),
-  )
-  return { set, options, log: parseLog(textOf(LOG)), warnings: [...ignored, ...warnings] }
+  return { set, options, log: parseLog(textOf(LOG)), warnings: [...ignored, ...set.flatMap(textWarnings)] }
 }
 
 /**

@@ -83,14 +83,8 @@ it('the port has no effect with sentinels, whatever it is', () => {
   expect(sentinelIn({}, { sentinels, port: 'tcp://10.0.0.1:6379' }).seeds).toEqual(sentinels)
 })
 
-it('30.000 in a URL is thirty thousand, with a warning', () => {
-  for (const resolved of [
-    resolveIn({}, 'redis+sentinel://s1/main?commandTimeout=30.000'),
-    resolveIn({ env: { REDIS_URL: 'redis://h?commandTimeout=30.000' } }),
-  ]) {
-    expect(resolved.ioredis.commandTimeout).toBe(30_000)
-    expect(resolved.warnings).toEqual([expect.stringContaining('read as 30000')])
-  }
+it('30.000 in a URL is refused, because it could mean thirty thousand', () => {
+  expect(() => resolveIn({}, 'redis://h?commandTimeout=30.000')).toThrow("such as 5000, got '30.000'")
   expect(resolveIn({}, 'redis://h?commandTimeout=0.500')).toMatchObject({ ioredis: { commandTimeout: 0.5 } })
 })
 

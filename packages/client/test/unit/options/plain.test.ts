@@ -105,6 +105,8 @@ describe('an address in the arguments', () => {
   })
 
   it('is checked for misspelt options of ours all the same', () => {
-    expect(() => resolveIn({}, { host: 'h', timings: {} })).toThrow("Unknown option 'timings': did you mean 'timing'?")
+    expect(resolveIn({}, { host: 'h', timings: {} }).warnings).toEqual([
+      "Unknown option 'timings' is ignored: did you mean 'timing'?",
+    ])
   })
 })

@@ -108,7 +108,6 @@ describe('the environment', () => {
   it.each<[Record<string, string>, Record<string, string>]>([
     [{ REDIS_SENTINEL_SERVICE_HOST: 'a:7' }, { REDIS_SENTINELS: 'a:7' }],
     [{ REDIS_SENTINEL_SERVICE_HOST: '"a"', REDIS_SENTINEL_SERVICE_PORT: '"7"' }, { REDIS_SENTINELS: 'a:7' }],
-    [{ REDIS_SENTINELS: '- a:1\r\n  - "b:2"\n' }, { REDIS_SENTINELS: 'a:1,b:2' }],
     [
       { ...list, REDIS_USERNAME: 'u\r' },
       { ...list, REDIS_USERNAME: 'u' },
@@ -139,17 +138,16 @@ describe('the environment', () => {
     expect(() => resolveIn({ env })).not.toThrow('hunter2')
   })
 
-  it('names files in UTF-8 or UTF-16, and no other encoding', () => {
+  it('names files in UTF-8, and no other encoding', () => {
     const folder = mkdtempSync(join(tmpdir(), 'spellings-'))
     onTestFinished(() => rmSync(folder, { recursive: true }))
     const passwordIn = (bytes: Buffer) => {
       writeFileSync(join(folder, 'password'), bytes)
       return discover({ env: { ...list, REDIS_PASSWORD_FILE: `"${folder}/password"` } }).readSecrets().password
     }
-    const utf16 = () => Buffer.from('\uFEFFpä\r\n', 'utf16le')
-    for (const bytes of [Buffer.from('\uFEFFpä\r\n'), utf16(), utf16().swap16()]) expect(passwordIn(bytes)).toBe('pä')
-    expect(() => passwordIn(Buffer.from('pw', 'utf16le'))).toThrow(refusal('Save it as UTF-8'))
-    expect(() => passwordIn(Buffer.from('pä', 'latin1'))).toThrow(refusal('utf-8'))
+    expect(passwordIn(Buffer.from('\uFEFFpä\r\n'))).toBe('pä')
+    for (const bytes of [Buffer.from('\uFEFFpw', 'utf16le'), Buffer.from('pw', 'utf16le'), Buffer.from('pä', 'latin1')])
+      expect(() => passwordIn(bytes)).toThrow(refusal('Save it as UTF-8'))
   })
 })
 
@@ -183,7 +181,7 @@ describe('a warning', () => {
 describe('for any settings', () => {
   const host = fc.oneof(fc.constantFrom('a', 's-1.example', 'my_host', '::1', '2001:db8::2'), fc.ipV4())
   const seeds = fc.array(fc.record({ host, port: fc.integer({ min: 1, max: 65535 }) }), { minLength: 1, maxLength: 4 })
-  const wrapping = fc.constantFrom(['', ''], ['"', '"'], ["'", "'"], ['\uFEFF', '\r\n'], [' “', '” '])
+  const wrapping = fc.constantFrom(['', ''], ['"', '"'], ["'", "'"], ['\uFEFF', '\r\n'])
   const anyCase = (text: string) => fc.mixedCase(fc.constant(text))
 
   it('every spelling of a list gives the same sentinels', async () => {
@@ -194,8 +192,6 @@ describe('for any settings', () => {
         for (const list of [
           `${before}${addresses.join(between)}${after}`,
           addresses.map((address) => `"${address}"`).join(between),
-          `[${addresses.join(', ')}]`,
-          `['${addresses.join("', '")}']`,
           `'${JSON.stringify(addresses)}'`,
           JSON.stringify(expected, null, 2),
           JSON.stringify(expected.map(({ host, port }) => [host, port])),

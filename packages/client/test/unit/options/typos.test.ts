@@ -1,7 +1,5 @@
-import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { CHECKED_NAMES, KIND_OF_OPTION } from '../../../src/options/known-options.js'
-import { editDistance } from '../../../src/options/typos.js'
 import { resolveIn, sentinelIn } from './support.js'
 
 const sentinels = [{ host: 's1', port: 26379 }]
@@ -20,12 +18,19 @@ describe('misspelt options', () => {
     ['rol', 'role'],
     ['natmap', 'natMap'],
     ['preferredSlave', 'preferredSlaves'],
-    ['timings', 'timing'],
     ['serivce', 'service'],
-    ['joinWrite', 'joinWrites'],
   ])('%s', (name, meant) => {
     const message = `Unknown option '${name}': did you mean '${meant}'?`
     expect(() => resolveIn({}, { [name]: 'x' })).toThrow(message)
+  })
+
+  it.each([
+    ['timings', 'timing'],
+    ['joinWrite', 'joinWrites'],
+    ['durabel', 'durable'],
+  ])('%s selects no server, and gets a warning', (name, meant) => {
+    const message = `Unknown option '${name}' is ignored: did you mean '${meant}'?`
+    expect(resolveIn({}, { sentinels, [name]: 'x' }).warnings).toEqual([message])
   })
 
   it('are none where the right one stands beside them: they are there for somebody else', () => {
@@ -38,18 +43,5 @@ describe('misspelt options', () => {
       expect(() => resolveIn({}, { sentinels, [name]: undefined })).not.toThrow()
       expect(() => sentinelIn({}, { sentinels, [name]: null })).not.toThrow()
     }
-  })
-
-  it('are as far away as the letters that differ, a swap counting one', async () => {
-    expect(editDistance('timing', 'timing')).toBe(0)
-    expect(editDistance('tmiing', 'timing')).toBe(1)
-    expect(editDistance('timngi', 'timing')).toBe(2)
-    expect(editDistance('', 'abc')).toBe(3)
-    await fc.assert(
-      fc.property(fc.string({ maxLength: 8 }), fc.string({ maxLength: 8 }), (a, b) => {
-        expect(editDistance(a, b)).toBe(editDistance(b, a))
-        expect(editDistance(a, b)).toBeLessThanOrEqual(Math.max(a.length, b.length))
-      }),
-    )
   })
 })

@@ -32,6 +32,8 @@ it.each([
   [{ SWITCHMASTER_ISOLATION: 'fence' }, /did you mean SWITCHMASTER_FAILOVER_ISOLATION\?/],
   [{ SWITCHMASTER_COMMAND_TIMEOUT: '5s' }, /SWITCHMASTER_COMMAND_TIMEOUT to be false or a number above 0/],
   [{ SWITCHMASTER_CONNECT_TIMEOUT: '3000000000' }, /to 2147483647 \(milliseconds\), such as 5000/],
+  [{ SWITCHMASTER_DURABLE_TIMEOUT_MS: '30.000' }, /to be a whole number.*'30.000'/],
+  [{ SWITCHMASTER_KEY_PREFIX: '“shop:”' }, /SWITCHMASTER_KEY_PREFIX begins with a curly quote/],
   [{ SWITCHMASTER_PROTOCOL: '4' }, /to be 2 or 3/],
   [{ SWITCHMASTER_POOL_MAX: '0' }, /^Invalid SWITCHMASTER_POOL_MAX: /],
   [{ SWITCHMASTER_SPEED: '' }, /valid variables are .*SWITCHMASTER_RESEND, /],
@@ -101,13 +103,6 @@ it('reads every group, the options of ioredis, and a name behind a byte order ma
     keyPrefix: '7',
     maxRetriesPerRequest: null,
     enableTLSForSentinelMode: false,
-  })
-})
-
-it('reads 30.000 as thirty thousand, and says so', () => {
-  expect(readVariables({ SWITCHMASTER_DURABLE_TIMEOUT_MS: '30.000' })).toMatchObject({
-    options: { durable: { timeoutMs: 30_000 } },
-    warnings: [expect.stringContaining('SWITCHMASTER_DURABLE_TIMEOUT_MS is 30.000, which is read as 30000')],
   })
 })
 

@@ -96,25 +96,19 @@ it('warns of a comment that has become part of a name', () => {
 describe('a list', () => {
   const excluded = (text: string): unknown => optionsFromEnv({ SWITCHMASTER_CACHE_EXCLUDE: text }).cache
 
-  it.each([
-    'A,B',
-    'A B',
-    'A; B;',
-    'A\r\nB',
-    '"A","B"',
-    '"A,B"',
-    '["A","B"]',
-    "['A', 'B']",
-    '[A B]',
-    '{A,B}',
-    '- A\n- B',
-  ])('can be written as %j', (form) => {
+  it.each(['A,B', 'A B', 'A; B;', 'A\r\nB', '"A","B"', '"A,B"', '["A","B"]'])('can be written as %j', (form) => {
     const of = (a: string, b: string): string => form.replace('A', a).replace('B', b)
     expect(excluded(of('lock:', 'session:'))).toEqual({ exclude: ['lock:', 'session:'] })
     const env = { REDIS_SENTINELS: of('a:1', '[::1]:2'), REDIS_NAT_MAP: of('a:1=b:2', 'c:3=d:4') }
     expect(resolveIn({ env }).provenance.map(({ value }) => value)).toEqual(
       expect.arrayContaining(['a:1,[::1]:2', 'a:1=b:2,c:3=d:4']),
     )
+  })
+
+  it.each(["['A', 'B']", '[A B]', '[A]', '{A,B}', '(A B)', '- A\n- B', 'A，B'])('cannot be written as %j', (form) => {
+    const of = (a: string, b: string): string => form.replace('A', a).replace('B', b)
+    expect(() => excluded(of('lock:', 'session:'))).toThrow(/SWITCHMASTER_CACHE_EXCLUDE/)
+    expect(() => resolveIn({ env: { REDIS_SENTINELS: of('a:1', 'b:2') } })).toThrow(/REDIS_SENTINELS/)
   })
 
   it.each([
