@@ -173,12 +173,8 @@ export const watching = ({ sentinels }: Observation): ReadonlyArray<Address & { 
     seen.type === 'answered' && seen.watches ? [{ host, port, says: seen.watches }] : [],
   )
 
-/**
- * The scripts' `start_server` spells the path with the first prefix, because a setting would outlast them in the file.
- * Pods of earlier releases have the second.
- */
-export const isSupervised = ({ info }: NodeWord): boolean =>
-  ['/././', '/run/switchmaster/'].some((prefix) => info.config_file?.startsWith(prefix))
+/** The scripts' `start_server` spells the path with this prefix, because a setting would outlast them in the file. */
+export const isSupervised = ({ info }: NodeWord): boolean => info.config_file?.startsWith('/././') ?? false
 
 /** The data nodes that answer. */
 export const answering = ({ nodes }: Observation): ReadonlyArray<Address & { readonly word: NodeWord }> =>

@@ -8,7 +8,7 @@ export interface Registration {
 
 const KEY = Symbol.for('switchmaster.register')
 
-/** `undefined` without `register`. That of an earlier release has none of the fields. */
-export const registration = (): Partial<Registration> | undefined => Reflect.get(globalThis, KEY)
+/** `undefined` without `register`. */
+export const registration = (): Registration | undefined => Reflect.get(globalThis, KEY)
 
 export const setRegistration = (value: Registration): void => void Object.defineProperty(globalThis, KEY, { value })

@@ -48,11 +48,6 @@ export class Replacement {
     const Facade: RedisClass = new Proxy(Original, {
       construct: (_, args, Target) => this.#construct(args, Target === Facade ? undefined : (Target as RedisClass)),
     })
-    // A Proxy has no source, by which a client of release 0.3.0 checks ioredis.
-    const value = function (this: unknown): string {
-      return Function.prototype.toString.call(this === Facade ? Original : this)
-    }
-    Object.defineProperty(Original, 'toString', { value, configurable: true, writable: true })
     // These two construct the class by its name within its own file, where the facade cannot be seen.
     Original.createClient = (...args) => new Facade(...args)
     const duplicate = Original.prototype.duplicate as (override?: Members) => unknown

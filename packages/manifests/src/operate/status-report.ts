@@ -5,7 +5,6 @@ export type Report = { readonly pod: string } & (
 )
 
 const PROBLEM = /^PROBLEM: (.*)$/gm
-const UNREACHED_PEER = /^(?:sentinel (\S+)|redis (\S+) \S+) (silent|refuses)\b ?(.*)$/gm
 
 /** Replaces the scripts' short pod names, such as `redis-1`, with the names that kubectl accepts. */
 export const withFullNames = (text: string, prefix: string): string =>
@@ -17,30 +16,20 @@ export const masterIn = (text: string): string | undefined => /^master: (\S+)/m.
 /** A report without its problems, which are listed separately. */
 export const factsIn = (text: string): string => text.replace(/^PROBLEM: .*\n?/gm, '').trimEnd()
 
-/**
- * What is wrong from one pod's point of view. The script decides that, in status.sh. Of its peers, only those in `running`
- * are expected to reply.
- */
-export const problemsIn = (report: Report, running: readonly string[]): string[] => {
+/** What is wrong from one pod's point of view. The script decides that, in status.sh. */
+export const problemsIn = (report: Report): string[] => {
   if ('failure' in report) return [report.failure]
   const { text, succeeded } = report
   const reported = [...text.matchAll(PROBLEM)].map(([, problem = '']) => problem)
-  if (reported.length > 0) return reported
-  if (!succeeded) return [text.trim().split('\n').at(-1) || 'the status script failed']
-  // The scripts of earlier versions list such peers without reporting a problem.
-  return [...text.matchAll(UNREACHED_PEER)].flatMap(([, sentinel, redis = '', state, reason]) => {
-    const peer = sentinel ?? redis
-    if (!running.includes(peer)) return []
-    return [state === 'silent' ? `no reply from ${peer}` : `rejected by ${peer} (${reason})`]
-  })
+  return reported.length > 0 || succeeded ? reported : [text.trim().split('\n').at(-1) || 'the status script failed']
 }
 
 /** Each problem once. Unless every pod has reported it, the pods that have are named in front of it. */
-export const problemsOfAll = (reports: readonly Report[], running: readonly string[]): string[] => {
+export const problemsOfAll = (reports: readonly Report[]): string[] => {
   const witnesses = new Map<string, string[]>()
   // A failure to run the script already names its pod.
   for (const report of reports)
-    for (const problem of problemsIn(report, running))
+    for (const problem of problemsIn(report))
       witnesses.set(problem, 'failure' in report ? [] : [...(witnesses.get(problem) ?? []), report.pod])
   return [...witnesses].map(([problem, pods]) =>
     pods.length === 0 || pods.length === reports.length ? problem : `${pods.join(', ')}: ${problem}`,

@@ -57,7 +57,7 @@ export const statusOf = async (cluster: LiveCluster): Promise<string> => {
   const confirmed = async (pod: string): Promise<Report> => {
     const report = await reportOf(cluster, pod, addresses)
     // A busy pod can miss the scripts' timeout once. That cannot change the verdict after another pod has confirmed a problem.
-    const isFirstProblem = problemsIn(report, running).length > 0 && problemsOfAll(reports, running).length === 0
+    const isFirstProblem = problemsIn(report).length > 0 && problemsOfAll(reports).length === 0
     return 'text' in report && isFirstProblem ? reportOf(cluster, pod, addresses) : report
   }
   // Each script queries all pods. Running them together overloads a busy node, and healthy peers then miss their timeouts.
@@ -67,7 +67,7 @@ export const statusOf = async (cluster: LiveCluster): Promise<string> => {
   }
   const problems = [
     ...expectedPods(cluster).flatMap((pod) => (running.includes(pod) ? [] : [`${pod} is not running`])),
-    ...problemsOfAll(reports, running),
+    ...problemsOfAll(reports),
   ]
   const texts = reports.flatMap((report) => ('text' in report ? [factsIn(report.text)] : []))
   const facts = texts.find((text) => masterIn(text) !== undefined) ?? texts[0] ?? ''
@@ -85,5 +85,5 @@ export const masterOf = async (cluster: LiveCluster): Promise<string> => {
     if (master !== undefined) return master
     reports.push(report)
   }
-  throw await notReady(cluster, ['No pod can name the master.', ...problemsOfAll(reports, running)])
+  throw await notReady(cluster, ['No pod can name the master.', ...problemsOfAll(reports)])
 }

@@ -1,8 +1,7 @@
 import type { Address } from '#library/base/address.js'
 import { answering, type Forbidden, type Observation } from '../../cluster/observation.js'
 import type { Case, Check } from '../check.js'
-import { usesListener } from '../hook.js'
-import { ruleFor, TIE_RULES } from '../permissions.js'
+import { ruleFor } from '../permissions.js'
 
 /** The ACL rules that allow a command. Channels are a permission of their own. */
 const rightTo = (command: string): string[] => (command === 'SUBSCRIBE' ? ['&*', '+subscribe'] : [ruleFor(command)])
@@ -71,15 +70,12 @@ export const hookRights: Check = {
   cure: 'Grant the permissions to that user:',
   command: 'redis-cli -h {host} -p {port} ACL SETUSER {sentinel_user} {rights}',
   find: (observation) =>
-    (observation.deniedToHook ?? [])
-      // The grant that earlier releases documented for a notification-script must still pass.
-      .filter(({ rules }) => usesListener(observation) || rules.some((rule) => rule !== TIE_RULES.repeat))
-      .map(({ host, port, user, rules }) => ({
-        host,
-        port,
-        found: `The hook's user ${user} needs ${rules.join(' ')}.`,
-        values: { sentinel_user: user, rights: rules },
-      })),
+    (observation.deniedToHook ?? []).map(({ host, port, user, rules }) => ({
+      host,
+      port,
+      found: `The hook's user ${user} needs ${rules.join(' ')}.`,
+      values: { sentinel_user: user, rights: rules },
+    })),
 }
 
 export const clientRights: Check = {

@@ -12,8 +12,7 @@ beforeAll(async () => {
 beforeEach(() => cluster.waitHealthy({ hurry: true }))
 afterAll(() => cluster?.close())
 
-/** The operator's rules as the previous release documented them: without CONFIG GET. */
-const FORMER_OPERATOR =
+const WITHOUT_CONFIG_GET =
   '-@all +role +info +acl|whoami +acl|dryrun +multi +exec +client|setname +client|list +client|pause +client|unpause +client|kill +config|set +config|rewrite +replicaof'
 
 const clientOf = (more = {}): Redis => {
@@ -97,7 +96,7 @@ it('starts no paused script, keeps scripts loaded, and works on a master at maxm
 
 it('a user without CONFIG GET switches over, and a writable old master still acknowledges nothing', async () => {
   for (const node of cluster.nodes) {
-    await command(node, 'ACL', 'SETUSER', 'operator', 'on', '>secret', ...FORMER_OPERATOR.split(' '))
+    await command(node, 'ACL', 'SETUSER', 'operator', 'on', '>secret', ...WITHOUT_CONFIG_GET.split(' '))
   }
   await using redis = clientOf({ username: 'operator', password: 'secret', lazyConnect: true })
   const old = cluster.master

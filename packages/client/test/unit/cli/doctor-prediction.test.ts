@@ -167,7 +167,13 @@ describe('the failover hook', () => {
     ['a listener without DEBUG', { listener: true }, ['+sentinel|debug'], 11_000, ['hook-lacks-rights']],
     ['a listener without FAILOVER', { listener: true }, ['+sentinel|failover'], 20_000, ['hook-lacks-rights']],
     ['a notification-script', { scripts: [HOOK, HOOK, HOOK] }, [], 11_000, []],
-    ['a notification-script without FAILOVER', { scripts: [HOOK, HOOK, HOOK] }, ['+sentinel|failover'], 20_000, []],
+    [
+      'a notification-script without FAILOVER',
+      { scripts: [HOOK, HOOK, HOOK] },
+      ['+sentinel|failover'],
+      20_000,
+      ['hook-lacks-rights'],
+    ],
   ])('sets the cost of a tie with %s', (_, layout, rules, retryMs, problems) => {
     const deniedToHook = rules.map((rule) => ({ host: '10.0.0.1', port: 26379, user: 'peer', rules: [rule] }))
     const diagnosis = diagnose({ ...cluster(layout), deniedToHook })

@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises'
 import { createRequire } from 'node:module'
 import { connect } from 'node:net'
 import { join } from 'node:path'
-import { afterAll, describe, expect, onTestFailed, onTestFinished, test } from 'vitest'
+import { describe, expect, onTestFailed, onTestFinished, test } from 'vitest'
 import { resolveLocalOptions } from '../../../../e2e/src/clusters/local/options.js'
 import { isPaused } from '../../../../e2e/src/clusters/local/pauses.js'
 import type { ServerProcess } from '../../../../e2e/src/clusters/local/server-process.js'
@@ -15,15 +15,13 @@ import { sentinelOptions, settingsFrom, trafficOf } from '../../../../e2e/src/in
 import { Subprocess, withoutRedis } from '../../../../e2e/src/processes/subprocess.js'
 import { wantsAll } from '../../../../e2e/test/rounds.js'
 import { logOf, successorOf } from '../portable/cluster.js'
-import { buildEarlierRelease, ROOT } from './earlier-release.js'
 import { STEPS, type Step, traceSteps } from './steps.js'
 import { type Guarantee, MOVERS, type Mover, type Row, rowsFor } from './table.js'
 
 /** A killed hook runs again after 30 s, which must not hide a missing step. */
 const BEFORE_RERUN = { timeout: 25_000 }
 
-let earlierRelease: ReturnType<typeof buildEarlierRelease> | undefined
-afterAll(async () => (await earlierRelease)?.[Symbol.asyncDispose]())
+const CLIENT = join(import.meta.dirname, '../../../../client')
 
 const running = (nodes: readonly LocalNode[]) => nodes.filter(({ state }) => state === 'running') as ServerProcess[]
 
@@ -36,9 +34,7 @@ const killScripts = (node: ServerProcess, { sparesListener = false } = {}) => {
   for (const pid of frozen) node.session.signal(pid, 'SIGCONT')
 }
 
-const setUp = async ({ hasHook }: Mover, { options, earlier, hasScriptLine }: Row) => {
-  if (earlier) earlierRelease ??= buildEarlierRelease()
-  const release = earlier && (await earlierRelease)
+const setUp = async ({ hasHook }: Mover, { options, hasScriptLine }: Row) => {
   const settings = resolveLocalOptions(
     {
       hooks: true,
@@ -57,7 +53,7 @@ const setUp = async ({ hasHook }: Mover, { options, earlier, hasScriptLine }: Ro
   onTestFailed(async () => console.log(await logOf([...cluster.sentinels, ...cluster.nodes])))
   for (const [index, sentinel] of cluster.sentinels.entries()) {
     const server = sentinel as ServerProcess
-    const script = earlier?.includes(index) ? release.hook : hasScriptLine && join(scriptsIn(cluster.folder), HOOK)
+    const script = hasScriptLine && join(scriptsIn(cluster.folder), HOOK)
     if (script) await server.ask('SENTINEL', 'SET', cluster.masterName, 'notification-script', script)
     // The first sentinel has both the line and the listener.
     if (!hasHook || (script && index > 0)) killScripts(server)
@@ -66,14 +62,13 @@ const setUp = async ({ hasHook }: Mover, { options, earlier, hasScriptLine }: Ro
     cluster,
     trace,
     env: { ...cluster.env, REDIS_SENTINELS: cluster.sentinelList },
-    clientFolder: join(earlier?.includes('client') ? release.folder : ROOT, 'packages/client'),
   }
 }
 
 type Setup = Awaited<ReturnType<typeof setUp>>
 
-const startTraffic = ({ env, clientFolder }: Setup) => {
-  const { Redis } = createRequire(import.meta.url)(clientFolder)
+const startTraffic = ({ env }: Setup) => {
+  const { Redis } = createRequire(import.meta.url)(CLIENT)
   return Object.entries({
     ioredis: ioredis.open({ env, key: 'ioredis' }),
     switchmaster: trafficOf(new Redis(sentinelOptions(settingsFrom(env))), 'switchmaster'),
@@ -96,7 +91,7 @@ const blockOn = ({ host, port }: LocalNode) =>
     socket.on('close', () => resolve(text)).write('BLPOP nothing 0\r\n')
   })
 
-const startProgram = async ({ program }: Mover, { cluster, trace, env, clientFolder }: Setup) => {
+const startProgram = async ({ program }: Mover, { cluster, trace, env }: Setup) => {
   const [old, leader] = [cluster.master, cluster.sentinels[0]] as ServerProcess[]
   if (program === 'hook') {
     // The result must not depend on how fast a busy machine starts the hook. Only the step unpause ends this pause.
@@ -114,7 +109,7 @@ const startProgram = async ({ program }: Mover, { cluster, trace, env, clientFol
     return { kill: () => killScripts(old), succeeded }
   }
   const child = new Subprocess(
-    [process.execPath, '--require', trace.preload, join(clientFolder, 'dist/cli/main.js'), 'switchover'],
+    [process.execPath, '--require', trace.preload, join(CLIENT, 'dist/cli/main.js'), 'switchover'],
     { env: { ...withoutRedis(process.env), ...env } },
   )
   onTestFinished(() => child.kill())

@@ -38,8 +38,6 @@ export interface Row {
   /** Whether Sentinel runs the hook as its notification-script. */
   readonly hasScriptLine?: boolean
   readonly keepsMaster?: boolean
-  /** The parts that come from the earlier release. A number stands for that sentinel's hook. */
-  readonly earlier?: readonly ('client' | number)[]
   readonly before?: (cluster: LocalCluster) => Promise<unknown>
   /** Runs once a program has begun to repoint the nodes. */
   readonly during?: (cluster: LocalCluster) => Promise<unknown>
@@ -104,20 +102,5 @@ export const rowsFor = (mover: Mover): readonly Row[] => [
     options: { failoverTimeoutMs: 10_000, downAfterMs: 5000, config: { 'min-replicas-to-write': '0' } },
     before: freezeReplica,
     during: (cluster) => cluster.resume(cluster.nodes[2]),
-  },
-  ...[[0], [0, 1], [1, 2]].map(
-    (earlier): Row => ({
-      name: `the earlier hook on sentinel ${earlier.join(' and ')}`,
-      applies: mover.hasHook,
-      earlier,
-      waives: ['order'],
-    }),
-  ),
-  {
-    name: 'the earlier client',
-    applies: mover.hasHook,
-    earlier: ['client'],
-    // Its switchover unpauses the old master before it disconnects the clients.
-    waives: mover.program === 'client' ? ['order', 'no error'] : [],
   },
 ]

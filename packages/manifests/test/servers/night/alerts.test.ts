@@ -141,7 +141,6 @@ const FAULTS: ReadonlyArray<readonly [alertAndSeverity: string, when: string, af
   ['RedisWritesLost critical', 'a client reports a loss', STEP_S, { ...REPORTED, [AT_LEAST]: 'rising' }],
   ['RedisWritesLost critical', 'only scripts are lost', STEP_S, { ...REPORTED, [UNREPLICATED]: 'rising' }],
   ['RedisWritesPossiblyLost warning', 'a loss is possible', STEP_S, { ...REPORTED, [reports('restart')]: 'rising' }],
-  ['RedisWritesPossiblyLost warning', 'an older client reports no reason', STEP_S, { [AT_MOST]: 'rising' }],
   [
     'RedisWritesPossiblyLost critical',
     'the histories cannot be compared',

@@ -72,11 +72,6 @@ describe('status', () => {
   })
 
   it.each([
-    [
-      `sentinel sentinel-1 refuses SSL_connect failed\n${HEALTHY}`,
-      'rejected by orders-sentinel-1 (SSL_connect failed)',
-    ],
-    [`redis redis-1 10.0.0.2:6379 silent\n${HEALTHY}`, 'orders-sentinel-2: no reply from orders-redis-1'],
     ['PROBLEM: no majority\nexit code 1', 'PROBLEM: orders-sentinel-2: no majority'],
     ['sh: cannot fork\nexit code 2', 'orders-sentinel-2: sh: cannot fork'],
     [new Error('node is gone'), 'Cannot run a command in orders-sentinel-2: node is gone'],
