@@ -1,3 +1,4 @@
+import manifest from '../package.json' with { type: 'json' }
 import { readOptions, USAGE } from './release-check/options.mjs'
 import { commandLine, runParts } from './release-check/run.mjs'
 import { forwarded, runInForeground } from './run.mjs'
@@ -12,7 +13,7 @@ function optionsOrExit() {
 }
 
 async function execute([script, ...args], onOutput) {
-  await runInForeground(process.execPath, [`scripts/${script}.mjs`, ...args], process.env, onOutput)
+  await runInForeground('sh', ['-c', `${manifest.scripts[script]} "$@"`, script, ...args], process.env, onOutput)
   return process.exitCode === 0
 }
 

@@ -33,7 +33,9 @@ it('every test file belongs to exactly one project', async () => {
 it('CI runs every project once', async () => {
   const read = (file) => readFileSync(join(root, file), 'utf8')
   const stages = /^stages=\((.*)\)$/m.exec(read('.ci/run'))[1].split(' ')
-  const ofNpmTest = [...read('scripts/test.mjs').matchAll(/'--project', '(\w+)'/g)].map(([, name]) => name)
+  const ofNpmTest = [.../^ {2}test: .*/m.exec(read('scripts/main.mjs'))[0].matchAll(/--project (\w+)/g)].map(
+    ([, name]) => name,
+  )
   const run = [...ofNpmTest, ...stages.filter((stage) => !['lint', 'test', 'servers'].includes(stage))]
   expect(stages).toEqual(expect.arrayContaining(['lint', 'test', 'servers']))
   expect(run.sort()).toEqual((await allProjects()).map(({ name }) => name).sort())

@@ -18,7 +18,7 @@ it('the root and the published packages have one version', () => {
 
 it("the root has the client's entry points and command", () => {
   const fromRoot = JSON.stringify(client.publishConfig).replaceAll('./lib/', './packages/client/from-git/')
-  const expected = JSON.parse(fromRoot)
+  const { imports: _, ...expected } = JSON.parse(fromRoot)
   expect(Object.fromEntries(Object.keys(expected).map((field) => [field, manifest[field]]))).toEqual(expected)
 })
 

@@ -17,7 +17,7 @@ export const slow = [
   'packages/manifests/test/unit/{apply,command,data-format,growth,kube-config,labels,manifests,memory}.test.ts',
   'packages/manifests/test/unit/{needed-secrets,options,password-change,remove,retry,versions,wait-ready,yaml}.test.ts',
   'scripts/test/{code,kubernetes}-in-pages.test.mjs',
-  'scripts/test/surface.test.mjs',
+  'scripts/test/last-release.test.mjs',
 ]
 
 /** Real servers on a virtual clock. A busy machine cannot change their result, so they run with the slow unit tests. */

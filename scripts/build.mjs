@@ -1,3 +1,0 @@
-import { build, setUp, toolchain, workspace } from './setup/index.mjs'
-
-setUp(toolchain, workspace, build)

@@ -1,2 +1,0 @@
-process.argv.push('--coverage')
-await import('./test.mjs')

@@ -1,9 +1,0 @@
-import { runInForeground } from './run.mjs'
-import { build, redis, setUp, toolchain, workspace } from './setup/index.mjs'
-
-const env = setUp(redis, toolchain, workspace, build)
-await runInForeground(
-  'node',
-  ['--disable-warning=SWITCHMASTER_PLAIN_IOREDIS', 'packages/lab/dist/demo/main.js', ...process.argv.slice(2)],
-  env,
-)

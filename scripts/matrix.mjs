@@ -1,5 +1,0 @@
-import { runInForeground } from './run.mjs'
-import { build, redis, setUp, toolchain, workspace } from './setup/index.mjs'
-
-const env = setUp(redis, toolchain, workspace, build)
-await runInForeground('node', ['scripts/matrix/main.mjs', ...process.argv.slice(2)], env)
