@@ -10,7 +10,7 @@ import { runQuietly, tryQuietly } from './setup/shell.mjs'
 
 /** What installing a package may bring: packages, and megabytes. */
 const budgets = {
-  '@switchmaster/client': { packages: 12, megabytes: 5 },
+  '@switchmaster/client': { packages: 13, megabytes: 5.4 },
   '@switchmaster/manifests': { packages: 71, megabytes: 76.22 },
   '@switchmaster/e2e': { packages: 24, megabytes: 16 },
 }

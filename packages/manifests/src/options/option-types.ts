@@ -1,23 +1,11 @@
-import * as v from 'valibot'
 import { type ManifestsError, refuse } from '../errors.js'
 import { isObject } from '../kustomize/json.js'
 import { nearest } from './nearest.js'
 import type { RenderOptions } from './options.js'
 
-/** A record of valibot can be a list. */
-const mapping = v.custom(isObject)
-
 /** What an option may hold. Numbers have a range each, and are looked at together with it. */
-const SCHEMAS = {
-  'a string': v.string(),
-  number: v.unknown(),
-  'true or false': v.boolean(),
-  'a list of strings': v.array(v.string()),
-  'an object with string values': v.intersect([mapping, v.record(v.string(), v.string())]),
-  'a list of patches': v.array(mapping),
-}
-
-type Type = keyof typeof SCHEMAS
+type Type =
+  'a string' | 'number' | 'true or false' | 'a list of strings' | 'an object with string values' | 'a list of patches'
 
 const TYPES: Readonly<Record<keyof RenderOptions, Type>> = {
   classic: 'true or false',
@@ -46,6 +34,27 @@ const TYPES: Readonly<Record<keyof RenderOptions, Type>> = {
 
 /** What `apply` and `remove` take beside it: one object may well serve all functions. */
 const OF_OTHERS: readonly string[] = ['createNamespace', 'wait', 'timeoutMs', 'signal', 'onProgress', 'volumes']
+
+const isText = (value: unknown): boolean => typeof value === 'string'
+
+const fits = (value: unknown, type: Type): boolean => {
+  switch (type) {
+    case 'a string':
+      return isText(value)
+    case 'number':
+      return true
+    case 'true or false':
+      return typeof value === 'boolean'
+    case 'a list of strings':
+      return Array.isArray(value) && value.every(isText)
+    case 'an object with string values':
+      return isObject(value) && Object.values(value).every(isText)
+    case 'a list of patches':
+      return Array.isArray(value) && value.every(isObject)
+    default:
+      return type satisfies never
+  }
+}
 
 // Its type and not the value: that may be a password.
 const described = (value: unknown, wanted?: Type): string => {
@@ -78,7 +87,6 @@ export const checkTypes = (options: RenderOptions): void => {
   for (const [key, value] of Object.entries(options)) {
     if (value === undefined || !ofCluster(key)) continue
     if (!isOption(key)) throw unknownOption(key)
-    if (!v.is(SCHEMAS[TYPES[key]], value))
-      throw refuse(`${key} must be ${TYPES[key]}, not ${described(value, TYPES[key])}.`)
+    if (!fits(value, TYPES[key])) throw refuse(`${key} must be ${TYPES[key]}, not ${described(value, TYPES[key])}.`)
   }
 }
