@@ -44,6 +44,7 @@ export type {
   StandaloneConnectionOptions,
 } from 'ioredis'
 export type { Address } from './base/address.js'
+export type { ClientEventBase } from './base/client-name.js'
 export type { CommandTimeoutError } from './base/errors.js'
 export { type ErrorCode, type Outcome, SwitchmasterError, UncertainWriteError } from './base/errors.js'
 export type { WaitReason } from './base/wait-reason.js'
@@ -54,6 +55,7 @@ export type { CallOptions, Commands } from './delivery/with.js'
 export { DurabilityError } from './durable/durability-error.js'
 export type { Durable, DurableOptions } from './durable/method/durable.js'
 export type { PopUncertainEvent } from './durable/uncertain-pop.js'
+export { isReady, type ReadinessOptions } from './is-ready.js'
 export type { LeaseStats } from './lease/write-lease.js'
 export { type Logger, logTo } from './log-to.js'
 export type { LossReason, LostCommand, WritesLostEvent } from './loss/report.js'
@@ -75,6 +77,7 @@ export type {
   Timing,
 } from './options/types.js'
 export { optionsFromEnv } from './options/variables.js'
+export { outcomeOf } from './outcome-of.js'
 export { createPool } from './pool/create-pool.js'
 export type { PoolEvents, PoolStats } from './pool/events.js'
 export type { PoolArguments, PoolOptions } from './pool/options.js'

@@ -1,4 +1,6 @@
 import { subscribe, unsubscribe } from 'node:diagnostics_channel'
+import type { ClientEventBase } from './base/client-name.js'
+import type { ConnectionErrorMessage } from './delivery/connection-errors.js'
 import type { ProtectionChangedEvent } from './delivery/protection.js'
 import type { CacheMessage, CommandMessage, ReconnectedMessage } from './delivery/tally.js'
 import type { OutageMessage, WritesBlockedMessage, WritesWaitingMessage } from './delivery/write-outage.js'
@@ -22,6 +24,8 @@ export type Messages = { readonly [Name in keyof TopologyEvents]: Parameters<Top
   readonly 'pop-uncertain': PopUncertainEvent
   readonly 'protection-changed': ProtectionChangedEvent
   readonly cache: CacheMessage
+  readonly connected: ClientEventBase
+  readonly 'connection-error': ConnectionErrorMessage
   readonly reconnected: ReconnectedMessage
 }
 

@@ -1,4 +1,5 @@
 import { type Address, formatAddress } from './base/address.js'
+import { givenName } from './base/client-name.js'
 import { systemClock, timeOfDay } from './base/clock.js'
 import { configError } from './base/errors.js'
 import type { OutageMessage } from './delivery/write-outage.js'
@@ -63,6 +64,21 @@ class Incidents {
   }
 }
 
+interface Subject {
+  readonly masterName: string
+  readonly clientName?: string
+  readonly clientNames?: readonly string[]
+}
+
+/** A line about the cluster concerns every client, and names none. */
+const lineOf = (
+  { masterName, clientName, clientNames = clientName ? [clientName] : [] }: Subject,
+  text: string,
+): string => `${masterName}: ${text}${clientNames.length > 0 ? ` [client ${clientNames.join(', ')}]` : ''}`
+
+/** The connections of a pool, and all clients without a name, share the lines that they would repeat. */
+const groupOf = ({ masterName, clientName }: Subject): string => `${masterName} ${givenName(clientName)}`
+
 const SAME_OUTAGE_MS = 500
 
 /** A process that has stalled waits one round trip for its lease, which is not worth a line. */
@@ -73,7 +89,8 @@ const isSame = (outage: Period, logged: Period | undefined): boolean =>
   logged !== undefined && outage.until - logged.until < SAME_OUTAGE_MS && logged.since - outage.since < SAME_OUTAGE_MS
 
 /**
- * Logs failover events, outages and uncertain writes for all clients in this process. Returns a function that stops logging.
+ * Logs failover events, outages and uncertain writes for all clients in this process, and the connection errors of those
+ * without an `error` listener. Returns a function that stops logging.
  *
  * @example
  * ```ts
@@ -84,14 +101,12 @@ export const logTo = (logger: Logger): (() => void) => {
   // Otherwise the mistake would only show in the first failover, as an uncaught exception.
   if (!logger)
     throw configError(`Expected the argument of logTo() to be a logger such as console, got ${show(logger)}.`)
-  const info =
-    <Event extends { readonly masterName: string }>(text: (event: Event) => string) =>
-    (event: Event) =>
-      logger.info(`${event.masterName}: ${text(event)}`)
-  const warn =
-    <Event extends { readonly masterName: string }>(text: (event: Event) => string) =>
-    (event: Event) =>
-      logger.warn(`${event.masterName}: ${text(event)}`)
+  const write =
+    (level: keyof Logger) =>
+    <Event extends Subject>(text: (event: Event) => string) =>
+    (event: Event): void =>
+      logger[level](lineOf(event, text(event)))
+  const [info, warn] = [write('info'), write('warn')]
   const lastOutages = new Map<string, Period>()
   const lastProtection = new Map<string, string>()
   const incidents = new Incidents()
@@ -115,16 +130,18 @@ export const logTo = (logger: Logger): (() => void) => {
       if (wasWaived) logger.info(`${masterName}: the write lease is no longer waived`)
       else if (tookMs >= LONG_HOLD_MS) logger.warn(`${masterName}: writes waited ${tookMs} ms for the write lease`)
     },
-    reconnected: ({ masterName, outageMs }) => {
+    reconnected: (event) => {
+      const { outageMs } = event
       if (outageMs === undefined) return
       const until = systemClock.now()
       const outage = { since: until - outageMs, until }
-      if (isSame(outage, lastOutages.get(masterName))) return
-      lastOutages.set(masterName, outage)
-      logger.info(`${masterName}: reconnected to the master after ${outageMs} ms without a reply`)
+      if (isSame(outage, lastOutages.get(groupOf(event)))) return
+      lastOutages.set(groupOf(event), outage)
+      logger.info(lineOf(event, `reconnected to the master after ${outageMs} ms without a reply`))
     },
-    'writes-waiting': ({ masterName, message, isOnlySlow }) =>
-      logger[isOnlySlow ? 'info' : 'warn'](`${masterName}: writes are ${message}`),
+    'writes-waiting': (event) =>
+      logger[event.isOnlySlow ? 'info' : 'warn'](lineOf(event, `writes are ${event.message}`)),
+    'connection-error': warn(({ error }) => error.message),
     'writes-resumed': info((outage) => `writes resumed after ${incidents.ended(outage)}`),
     'writes-abandoned': info((outage) => `the application stopped writing after ${incidents.ended(outage)}`),
     'quorum-lost': warn(({ reachable, known }) => `majority lost: ${reachable} of ${known} sentinels reachable`),
@@ -139,10 +156,10 @@ export const logTo = (logger: Logger): (() => void) => {
       ({ sentinel, reason }) => `temporarily ignoring sentinel ${nameOf(sentinel)} (${reason})`,
     ),
     'sentinel-tilt': warn(({ sentinel }) => `the master does not reply, and ${describeTilt([sentinel])}`),
-    'protection-changed': ({ masterName, reason, message }) => {
-      // All clients of a process usually change together.
-      if (lastProtection.get(masterName) !== message) logger[reason ? 'warn' : 'info'](`${masterName}: ${message}`)
-      lastProtection.set(masterName, message)
+    'protection-changed': (event) => {
+      const { reason, message } = event
+      if (lastProtection.get(groupOf(event)) !== message) logger[reason ? 'warn' : 'info'](lineOf(event, message))
+      lastProtection.set(groupOf(event), message)
     },
     'writes-lost': warn((loss) => incidents.lost(loss)),
     'message-gap': warn(

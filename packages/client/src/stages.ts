@@ -78,7 +78,7 @@ const ORDER: ReadonlyArray<Exclude<keyof Stages, 'loss'>> = [
   'delivery',
   // delivery/direct-retries.ts, with `standalone`. status: rejects the commands in flight that must not be repeated.
   'retries',
-  // delivery/recovery.ts. status, flush: decides when to reconnect, and explains why commands are given up.
+  // delivery/recovery.ts. status, flush, error: decides when to reconnect, and explains why commands are given up.
   'recovery',
   // durable/exactly-once.ts, with `durable` or `resend: 'once'`. write, receive, status: sends batches that update a marker.
   'once',

@@ -7,7 +7,7 @@ import { startLocal } from './clusters/local/start.js'
 export interface RedisFixtures {
   /** The cluster's options: `test.override('redisOptions', { replicas: 1 })`. Default: `{}`. */
   readonly redisOptions: LocalOptions
-  /** A new, healthy cluster for each test, closed when the test ends. */
+  /** A new, healthy cluster for each test, closed after the test's `onTestFinished` callbacks. */
   readonly redis: LocalCluster
 }
 
@@ -25,8 +25,10 @@ export interface RedisFixtures {
  */
 export const test: TestAPI<RedisFixtures> = base.extend<RedisFixtures>({
   redisOptions: {},
-  redis: async ({ redisOptions }, use) => {
-    await using redis = await startLocal(redisOptions)
+  redis: async ({ redisOptions, onTestFinished }, use) => {
+    const redis = await startLocal(redisOptions)
+    // These callbacks run after the fixtures' teardown, and the first one last, so an application can still shut down.
+    onTestFinished(() => redis.close())
     await use(redis)
   },
 })

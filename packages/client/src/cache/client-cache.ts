@@ -40,7 +40,10 @@ export class ClientCache implements Stage {
   constructor(parts: CacheParts) {
     const { connector, settings, clock } = parts
     const store = new Store<Fill>(settings, () => counters.publishLater())
-    const counters: Counters = new Counters(connector?.watch.name ?? '', store)
+    const counters: Counters = new Counters(
+      { masterName: connector?.watch.name ?? '', clientName: parts.redis.name },
+      store,
+    )
     const connection = new CacheConnection({
       ...parts,
       leaseMs: settings.leaseMs,

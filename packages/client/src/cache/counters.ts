@@ -1,4 +1,5 @@
 import { channel } from 'node:diagnostics_channel'
+import type { ClientEventBase } from '../base/client-name.js'
 import { setImmediate } from '../base/clock.js'
 import type { CacheMessage, CacheStats } from '../delivery/tally.js'
 import type { Store } from './store.js'
@@ -12,7 +13,7 @@ type Sizes = Pick<Store, 'size' | 'bytes' | 'evictions'>
 /** Counts a cache's events. It publishes them once in a turn of the event loop, because a message costs more than a hit. */
 export class Counters {
   readonly #id = ++lastId
-  readonly #masterName: string
+  readonly #client: ClientEventBase
   readonly #store: Sizes
   #hits = 0
   #misses = 0
@@ -20,8 +21,8 @@ export class Counters {
   /** The counts before the first event that is not published yet. */
   #before: CacheStats | undefined
 
-  constructor(masterName: string, store: Sizes) {
-    this.#masterName = masterName
+  constructor(client: ClientEventBase, store: Sizes) {
+    this.#client = client
     this.#store = store
   }
 
@@ -57,7 +58,7 @@ export class Counters {
     this.#before = undefined
     const message: CacheMessage = {
       ...now,
-      masterName: this.#masterName,
+      ...this.#client,
       cacheId: this.#id,
       hits: now.hits - before.hits,
       misses: now.misses - before.misses,

@@ -1,6 +1,6 @@
 import type { Readable } from 'node:stream'
 import { nextTick, timeOfDay } from '../base/clock.js'
-import { SwitchmasterError } from '../base/errors.js'
+import { commandTimedOut, SwitchmasterError, UncertainWriteError } from '../base/errors.js'
 import { blocks } from '../commands/blocking.js'
 import { type CommandTable, changesData } from '../commands/command-table.js'
 import { specOf } from '../commands/spec.js'
@@ -8,7 +8,7 @@ import { connectionClosed } from '../ioredis/adapter.js'
 import { detach, type Item, type Sendable } from '../ioredis/command.js'
 import { unsentCommands } from '../ioredis/queues.js'
 import { onSettled } from '../ioredis/results.js'
-import type { Deliver, Input, Send, Stage, Status, TimeoutReport } from '../ioredis/stage.js'
+import type { Deliver, Input, Send, Stage, Status } from '../ioredis/stage.js'
 import { type Transaction, transactionOf, watchOf } from '../session/transactions.js'
 import { Changeover, MOST_PROMPT_COMMANDS } from './changeover.js'
 import {
@@ -28,6 +28,7 @@ import {
   historyOf,
   internalCommand,
   isDisposable,
+  markHandled,
   mayHaveRun,
   mayHaveTakenEffect,
   record,
@@ -86,7 +87,7 @@ export class Delivery implements Stage {
   constructor(options: DeliveryOptions, makeRetries: (parts: RetriesParts) => Retries) {
     const { connector } = options
     const changed = () => this.changeover.reconsider()
-    const tally = new Tally(connector.watch)
+    const tally = new Tally(connector.watch, options.redis.name)
     const isCollecting = () => this.#retries.isCollecting
     const reject = this.notSent
     const limit: HeldLimit = new HeldLimit(options.failover, () => [
@@ -200,7 +201,7 @@ export class Delivery implements Stage {
     }
   }
 
-  timeout(command: Sendable): TimeoutReport {
+  timeout(command: Sendable): Error {
     const wait = this.waits.explain(command)
     record(command, { timedOut: wait })
     this.waits.timedOut(command, wait)
@@ -209,7 +210,10 @@ export class Delivery implements Stage {
     const isWithheld = transactionOf(command) !== undefined || changesData(this.#table, command)
     const isUnsent =
       historyOf(command).isUnsent || (isWithheld && this.#options.policy.findUnsent(command.promise) !== undefined)
-    return { outcome: isUnsent && !mayHaveTakenEffect(command) ? 'not-executed' : 'unknown', wait }
+    const error = commandTimedOut(isUnsent && !mayHaveTakenEffect(command) ? 'not-executed' : 'unknown', wait)
+    markHandled(command)
+    this.#emitRejected(command, error)
+    return error
   }
 
   /** Gives each command of these queues the error with its own outcome. */
@@ -238,10 +242,12 @@ export class Delivery implements Stage {
   readonly reject = (command: Sendable, error: Error): void => {
     rejectQuietly(command, error)
     this.waits.failed(command, describeRefusal(error))
-    if (command.isOwn || !(error instanceof SwitchmasterError)) return
-    if (error.code === 'UNCERTAIN_WRITE') this.tally.count('uncertain', command)
-    const { name } = command
-    nextTick(() => this.#options.redis.emit('rejected', error, name))
+    if (!command.isOwn && error instanceof UncertainWriteError) this.tally.count('uncertain', command)
+    this.#emitRejected(command, error)
+  }
+
+  #emitRejected({ isOwn, name }: Sendable, error: Error): void {
+    if (!isOwn && 'outcome' in error) nextTick(() => this.#options.redis.emit('rejected', error, name))
   }
 
   get #table(): CommandTable {
@@ -403,8 +409,12 @@ export class Delivery implements Stage {
     if (items.length === 0) return
     const [unknown, notExecuted] = [withOutcome(error, true), withOutcome(error, false)]
     for (const { command } of items) {
-      if (!command.isSettled) this.waits.failed(command)
-      command.reject(mayHaveRun(command) ? unknown : notExecuted)
+      const reason = mayHaveRun(command) ? unknown : notExecuted
+      if (!command.isSettled) {
+        this.waits.failed(command)
+        this.#emitRejected(command, reason)
+      }
+      rejectQuietly(command, reason)
     }
   }
 

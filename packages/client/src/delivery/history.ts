@@ -77,11 +77,15 @@ export const markWritten = (command: Sendable): void => {
 
 export const unsentOf = (reply: Reply): Sendable | undefined => reply[UNSENT]
 
-/** Rejects a command without ending an application that does not await it. */
-export const rejectQuietly = (command: Sendable, error: Error): void => {
+/** Keeps a command's rejection from ending an application that does not await it. */
+export const markHandled = (command: Sendable): void => {
   const transaction = transactionOf(command)
   command.promise.catch(() => {})
   if (transaction?.end === command) transaction.result?.catch(() => {})
+}
+
+export const rejectQuietly = (command: Sendable, error: Error): void => {
+  markHandled(command)
   command.reject(error)
 }
 
@@ -108,7 +112,10 @@ export const stillWaiting = <T extends Item>(items: readonly T[]): T[] => {
     if (stream === undefined) return !command.isSettled
     if (!broken.has(stream)) return true
     if (!command.isSettled)
-      command.reject(commandTimedOut(mayHaveTakenEffect(command) ? 'unknown' : 'not-executed', broken.get(stream)))
+      rejectQuietly(
+        command,
+        commandTimedOut(mayHaveTakenEffect(command) ? 'unknown' : 'not-executed', broken.get(stream)),
+      )
     return false
   })
 }

@@ -1,4 +1,5 @@
 import { channel } from 'node:diagnostics_channel'
+import type { ClientEventBase } from '../base/client-name.js'
 import { nextTick } from '../base/clock.js'
 import { warnOnce } from '../base/warn.js'
 
@@ -22,8 +23,7 @@ export interface Protection {
 }
 
 /** The event `protection-changed`. */
-export interface ProtectionChangedEvent extends Protection {
-  readonly masterName: string
+export interface ProtectionChangedEvent extends Protection, ClientEventBase {
   readonly previous: Protection
   /** What this means for writes, and how to restore the protection. The text can change between versions. */
   readonly message: string
@@ -41,7 +41,7 @@ const WAIVERS: Readonly<Record<WaiverReason, string>> = {
 const changed = channel('switchmaster:protection-changed')
 
 interface ProtectionParts {
-  readonly masterName: string
+  readonly client: ClientEventBase
   /** Whether the options ask for replicas. */
   readonly waits: boolean
   readonly emit: (event: ProtectionChangedEvent) => void
@@ -82,7 +82,7 @@ export class ProtectionState {
     const { current: previous } = this
     const message = 'a client with reduced protection has ended'
     if (previous.reason && !this.#hasEnded)
-      changed.publish({ masterName: this.#parts.masterName, level: 'durable', reason: null, previous, message })
+      changed.publish({ ...this.#parts.client, level: 'durable', reason: null, previous, message })
     this.#hasEnded = true
   }
 
@@ -101,12 +101,13 @@ export class ProtectionState {
   }
 
   #report(reduction: string | undefined): void {
-    const { masterName, emit } = this.#parts
+    const { client, emit } = this.#parts
+    const { masterName } = client
     const remaining = this.#waiver ? WAIVERS[this.#waiver] : this.#markerRefusal
     const { current: previous } = this
     this.current = this.#protection
     const event = {
-      masterName,
+      ...client,
       ...this.current,
       previous,
       message: reduction ?? remaining ?? 'writes are durable again',

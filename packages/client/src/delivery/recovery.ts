@@ -4,6 +4,7 @@ import type { TopologyConnector } from '../connection/connector.js'
 import type { Adapter } from '../ioredis/adapter.js'
 import type { Stage, Status } from '../ioredis/stage.js'
 import type { Timing } from '../options/types.js'
+import { ConnectionErrors } from './connection-errors.js'
 import type { Delivery } from './delivery.js'
 
 /** Whether a node to connect to is still being looked for, and for too long already. */
@@ -19,6 +20,7 @@ export class Recovery implements Stage {
   readonly #delivery: Delivery
   readonly #clock: Clock
   readonly #discoveryTimeoutMs: number
+  readonly #errors: ConnectionErrors
   #discovery: Discovery = 'running'
   #stopDiscovery: (() => void) | undefined
   #attemptsWithoutTarget = 0
@@ -30,6 +32,7 @@ export class Recovery implements Stage {
     this.#redis = redis
     this.#connector = connector
     this.#delivery = delivery
+    this.#errors = new ConnectionErrors({ masterName: connector.watch.name, clientName: redis.name })
     this.#discoveryTimeoutMs = timing.discoveryTimeoutMs
     if (redis.status !== 'wait') this.connecting()
   }
@@ -63,6 +66,7 @@ export class Recovery implements Stage {
       this.#stopDiscovery?.()
       this.#stopDiscovery = undefined
       this.#attemptsWithoutTarget = 0
+      this.#errors.forget()
     }
     if (status === 'ready') this.#discovery = 'over'
     else if (status === 'end') this.#connector.release()
@@ -72,6 +76,12 @@ export class Recovery implements Stage {
       // ioredis sets its timer after this.
       nextTick(() => this.#planRetry())
     }
+  }
+
+  error(error: Error, hasListener: boolean): boolean {
+    if (this.#redis.status === 'ready') this.#errors.forget()
+    // ioredis drops most errors of a client that is ending.
+    return this.#redis.isEnding || this.#errors.passes(error, hasListener)
   }
 
   /** Tells the commands why ioredis gives them up, which its own error does not. */

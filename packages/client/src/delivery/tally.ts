@@ -1,4 +1,5 @@
 import { type Channel, channel } from 'node:diagnostics_channel'
+import type { ClientEventBase } from '../base/client-name.js'
 import type { Wait } from '../base/wait-reason.js'
 import type { Sendable } from '../ioredis/command.js'
 import type { LeaseStats } from '../lease/write-lease.js'
@@ -82,27 +83,23 @@ const FATES: Readonly<Record<Fate, Channel>> = {
   uncertain: channel('switchmaster:command-uncertain'),
   refused: channel('switchmaster:command-refused'),
 }
+const connected = channel('switchmaster:connected')
 const reconnected = channel('switchmaster:reconnected')
 
-interface Message {
-  /** The name that the sentinels know the master by. */
-  readonly masterName: string
-}
-
 /** What is published of a client's connection. */
-export interface ReconnectedMessage extends Message {
+export interface ReconnectedMessage extends ClientEventBase {
   /** How long the client has had no reply from a master, in milliseconds; `undefined` for a replica, or after `disconnect()`. */
   readonly outageMs: number | undefined
 }
 
 /** What is published of a cache: its size, and the increase of its counters. `masterName` is empty without sentinels. */
-export interface CacheMessage extends Message, CacheStats {
+export interface CacheMessage extends ClientEventBase, CacheStats {
   /** Tells the caches of this process apart. */
   readonly cacheId: number
 }
 
 /** What is published of a command. */
-export interface CommandMessage extends Message {
+export interface CommandMessage extends ClientEventBase {
   /** Its name, in lower case. */
   readonly command: string
 }
@@ -113,11 +110,13 @@ export interface CommandMessage extends Message {
  */
 export class Tally {
   readonly #watch: MasterWatch
+  readonly #client: ClientEventBase
   readonly #counts = { held: 0, resent: 0, uncertain: 0, refused: 0 }
   #connections = 0
 
-  constructor(watch: MasterWatch) {
+  constructor(watch: MasterWatch, clientName: string) {
     this.#watch = watch
+    this.#client = { masterName: watch.name, clientName }
   }
 
   get stats(): Omit<Stats, 'waiting' | 'protection' | 'lost' | 'cache'> {
@@ -134,13 +133,12 @@ export class Tally {
   count(fate: Fate, { name }: Sendable): void {
     this.#counts[fate]++
     if (!FATES[fate].hasSubscribers) return
-    const message: CommandMessage = { masterName: this.#watch.name, command: name.toLowerCase() }
+    const message: CommandMessage = { ...this.#client, command: name.toLowerCase() }
     FATES[fate].publish(message)
   }
 
   connected(outageMs: number | undefined): void {
-    if (++this.#connections === 1) return
-    const message: ReconnectedMessage = { masterName: this.#watch.name, outageMs }
-    reconnected.publish(message)
+    if (++this.#connections === 1) connected.publish(this.#client)
+    else reconnected.publish({ ...this.#client, outageMs } satisfies ReconnectedMessage)
   }
 }

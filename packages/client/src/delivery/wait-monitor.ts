@@ -96,6 +96,10 @@ export class WaitMonitor {
     WaitMonitor.#refusedByOutage.set(this.#outage, this.#refusedClients)
   }
 
+  get clientName(): string {
+    return this.#sources.redis.name
+  }
+
   get stats(): WaitingStats | null {
     const [stall, now] = [this.#stall, this.#clock.now()]
     if (stall && now < stall.expiresAt) return { ...stall.wait, durationMs: Math.round(now - stall.since) }

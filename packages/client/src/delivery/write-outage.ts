@@ -1,10 +1,10 @@
 import { channel } from 'node:diagnostics_channel'
+import type { ClientEventBase } from '../base/client-name.js'
 import { timeOfDay } from '../base/clock.js'
 import type { Wait, WaitReason } from '../base/wait-reason.js'
 
 /** What is published when writes have waited for a reason that is new in this outage. */
-export interface WritesWaitingMessage extends Wait {
-  readonly masterName: string
+export interface WritesWaitingMessage extends Wait, ClientEventBase {
   /** Nothing is known to have failed: the first connection, a reply or the replicas' confirmation is only slow. */
   readonly isOnlySlow?: boolean
 }
@@ -21,6 +21,8 @@ export interface WritesBlockedMessage {
 /** What is published when a write has succeeded after an outage, or when its clients have closed or stopped writing. */
 export interface OutageMessage {
   readonly masterName: string
+  /** The clients whose writes waited: the first ten. */
+  readonly clientNames: readonly string[]
   /** The start of the outage, as a `Date.now()` value. */
   readonly since: number
   /** The time from then to that write, or else to the last one that waited or failed, in milliseconds. */
@@ -38,7 +40,11 @@ export interface WaitPeriod {
   readonly expiresAt: number
 }
 
-type ReportedWait = Omit<WritesWaitingMessage, 'masterName'>
+type ReportedWait = Omit<WritesWaitingMessage, keyof ClientEventBase>
+
+type Client = Pick<ClientEventBase, 'clientName'>
+
+const MAX_NAMES = 10
 
 /** A reason is reported again when something is known to have failed, and when a missing connection gets its first details. */
 const isNews = (wait: ReportedWait, before: ReportedWait): boolean => {
@@ -60,6 +66,7 @@ export class WriteOutage {
   /** The affected clients. Those whose writes are blocked have a reason. */
   readonly #clients = new Map<object, { readonly expiresAt: number; readonly reason: WaitReason | undefined }>()
   readonly #reported = new Map<WaitReason, ReportedWait>()
+  readonly #names = new Set<string>()
   #since = Number.POSITIVE_INFINITY
   #seenAt = 0
   #firstReason: WaitReason | undefined
@@ -77,7 +84,7 @@ export class WriteOutage {
     this.#masterName = masterName
   }
 
-  waiting(client: object, period: WaitPeriod, wait: ReportedWait): void {
+  waiting(client: Client, period: WaitPeriod, wait: ReportedWait): void {
     // A write behind the application's own blocking command deserves a warning, but is no outage of the cluster.
     const reason = wait.isOnlySlow || wait.reason === 'blocking-command' ? undefined : wait.reason
     this.#firstReason ??= reason
@@ -85,7 +92,11 @@ export class WriteOutage {
     const before = this.#reported.get(wait.reason)
     if (before === undefined || isNews(wait, before)) {
       this.#reported.set(wait.reason, wait)
-      waitingChannel.publish({ masterName: this.#masterName, ...wait } satisfies WritesWaitingMessage)
+      waitingChannel.publish({
+        masterName: this.#masterName,
+        clientName: client.clientName,
+        ...wait,
+      } satisfies WritesWaitingMessage)
     } else if (wait.message.length > before.message.length) {
       // The summary also has the details that appear later.
       this.#reported.set(wait.reason, { ...before, message: wait.message })
@@ -93,25 +104,25 @@ export class WriteOutage {
   }
 
   /** If a client's wait has been reported, it goes on. */
-  prolong(client: object, period: WaitPeriod): void {
+  prolong(client: Client, period: WaitPeriod): void {
     const known = this.#clients.get(client)
     if (known) this.#extend(client, period, known.reason)
   }
 
   /** A client's writes have waited for the connection that it now has, so only their recovery is left to report. */
-  reconnected(client: object, period: WaitPeriod): void {
+  reconnected(client: Client, period: WaitPeriod): void {
     this.#firstReason ??= 'connection'
     this.#extend(client, period, this.#clients.get(client)?.reason)
   }
 
-  succeeded(client: object, now: number): void {
+  succeeded(client: Client, now: number): void {
     if (!this.#clients.delete(client)) return
     this.#succeededAt = now
     this.review(now)
   }
 
   /** A client has closed or stopped writing, which is no recovery. */
-  forget(client: object, now: number): void {
+  forget(client: Client, now: number): void {
     if (this.#clients.delete(client)) this.review(now)
   }
 
@@ -128,8 +139,9 @@ export class WriteOutage {
     if (this.#clients.size === 0 || (waiting.length === 0 && this.#succeededAt !== undefined)) this.#end(now)
   }
 
-  #extend(client: object, { since, seenAt, expiresAt }: WaitPeriod, reason: WaitReason | undefined): void {
+  #extend(client: Client, { since, seenAt, expiresAt }: WaitPeriod, reason: WaitReason | undefined): void {
     this.#clients.set(client, { expiresAt, reason })
+    if (this.#names.size < MAX_NAMES) this.#names.add(client.clientName)
     this.#since = Math.min(this.#since, since)
     this.#seenAt = seenAt
     this.#succeededAt = undefined
@@ -141,12 +153,14 @@ export class WriteOutage {
     const causes = Array.from(this.#reported.values(), ({ message }) => message)
     const outage: OutageMessage = {
       masterName: this.#masterName,
+      clientNames: [...this.#names],
       since: Math.round(timeOfDay() - (now - this.#since)),
       outageMs: Math.round((this.#succeededAt ?? this.#seenAt) - this.#since),
       reason: this.#firstReason,
       message: causes.join(', then ') || 'waiting for a new connection',
     }
     this.#clients.clear()
+    this.#names.clear()
     this.#reported.clear()
     this.#since = Number.POSITIVE_INFINITY
     this.#succeededAt = this.#firstReason = undefined

@@ -103,7 +103,7 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
     this.#replicas = new ReplicaCounter(parts.connector, clock)
     const { durable } = options
     this.protection = new ProtectionState({
-      masterName: parts.connector.watch.name,
+      client: { masterName: parts.connector.watch.name, clientName: parts.redis.name },
       waits: durable !== undefined,
       emit: (event) => redis.emit('protection-changed', event),
     })

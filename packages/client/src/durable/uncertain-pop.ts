@@ -1,4 +1,5 @@
 import { channel } from 'node:diagnostics_channel'
+import type { ClientEventBase } from '../base/client-name.js'
 import { nextTick } from '../base/clock.js'
 import { hasData } from '../commands/effects.js'
 import { namedKeys } from '../commands/keys.js'
@@ -9,9 +10,7 @@ import { transformed } from '../ioredis/results.js'
 import { type Entry, takenBy } from './entry.js'
 
 /** The event `pop-uncertain` of a client, and the message on the channel `switchmaster:pop-uncertain`. */
-export interface PopUncertainEvent {
-  /** The master name, as configured in Sentinel. */
-  readonly masterName: string
+export interface PopUncertainEvent extends ClientEventBase {
   /** The command's name, in lower case. */
   readonly command: string
   /** The keys that it has named, with `keyPrefix`. */
@@ -31,6 +30,7 @@ const uncertainPops = channel('switchmaster:pop-uncertain')
 export const reportPop = ({ redis, connector }: ReportParts, command: Sendable, taken?: unknown): void => {
   const event: PopUncertainEvent = {
     masterName: connector.watch.name,
+    clientName: redis.name,
     command: command.name.toLowerCase(),
     keys: namedKeys(command).map(String),
     reply: taken === undefined ? undefined : transformed(command, taken),

@@ -3,6 +3,7 @@ import { Readable } from 'node:stream'
 import { Command, Redis as IORedis, type RedisOptions } from 'ioredis'
 import DataHandler from 'ioredis/built/DataHandler.js'
 import createDebug from 'ioredis/built/utils/debug.js'
+import { nameClient } from '../base/client-name.js'
 import { nextTick, queueMicrotask } from '../base/clock.js'
 import { commandTimedOut } from '../base/errors.js'
 import { explainWait, type WaitFacts } from '../base/wait-reason.js'
@@ -27,6 +28,7 @@ import { isReplyError, onResult } from './results.js'
 import type { Data, Deliver, Input, Send, Stage, Status } from './stage.js'
 
 type Patched =
+  | 'silentEmit'
   | 'sendCommand'
   | 'setStatus'
   | 'handleReconnection'
@@ -70,6 +72,8 @@ const isolated =
  * and offers what they need of ioredis' state. Its methods use the client itself, also if that is called through a Proxy.
  */
 export class Adapter {
+  /** What logs, events and metrics call this client. */
+  readonly name: string
   readonly queues: Queues
   /** Whether a stage limits the time of ioredis' handshake, which `commandTimeout` then does not. */
   hasHandshakeLimit = false
@@ -98,6 +102,7 @@ export class Adapter {
   /** `sendCommand` replaces that of ioredis, for a client that is simulated. */
   constructor(client: object, sendCommand?: Send) {
     this.#client = client as Internals
+    this.name = nameClient(this.options.connectionName)
     this.queues = new Queues(this.#client)
     this.#isMonitor = Boolean(this.options.monitor)
     this.#sendCommand = sendCommand ?? this.#sendTraced
@@ -108,6 +113,11 @@ export class Adapter {
       const queues = { inFlight: options?.commandQueue ?? true, queued: options?.offlineQueue ?? true }
       for (const stage of this.#stages) stage.flush?.(error, queues)
       base(error, options)
+    })
+    this.#patch('silentEmit', (base, event, error) => {
+      const hasListener = this.#client.listenerCount(event) > 0
+      if (!(error instanceof Error) || this.#stages.every((stage) => stage.error?.(error, hasListener) ?? true))
+        base(event, error)
     })
     // A maintenance handoff brings another client's socket and handler, without a change of status.
     this.#patch('commitHandoff', (base, ...args) => {
@@ -197,8 +207,8 @@ export class Adapter {
   }
 
   #timeoutError(command: Sendable): Error {
-    const report = this.#with('timeout')[0]?.timeout(command)
-    if (report) return commandTimedOut(report.outcome, report.wait)
+    const error = this.#with('timeout')[0]?.timeout(command)
+    if (error) return error
     const { host, port, path } = this.options
     const node = host && port && !path ? { host, port } : undefined
     return commandTimedOut('unknown', explainWait({ ...this.waitFacts, node }))

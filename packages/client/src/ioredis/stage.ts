@@ -1,5 +1,4 @@
 import type { Readable } from 'node:stream'
-import type { Wait } from '../base/wait-reason.js'
 import type { Data, Item, Sendable } from './command.js'
 
 /** Passes a command on, and returns what `sendCommand()` returns. `stream` identifies the command's pipeline. */
@@ -12,11 +11,6 @@ export type Deliver = (item: Item, reply: unknown) => void
 export type Input = (chunk: Buffer | null) => boolean
 
 export type { Data }
-
-export interface TimeoutReport {
-  readonly outcome: 'not-executed' | 'unknown'
-  readonly wait: Wait
-}
 
 /**
  * A status that ioredis has just entered, or one of two moments between them:
@@ -54,7 +48,9 @@ export interface Stage {
   /** Is called before ioredis acts on the status. Its events would come a tick too late for that. */
   status?(status: Status): void
   /** Is called when `commandTimeout` ends a command. Returns what the error reports. Only one stage has this method. */
-  timeout?(command: Sendable): TimeoutReport
+  timeout?(command: Sendable): Error
+  /** The client is about to emit an `error` event. Returns whether it should. */
+  error?(error: Error, hasListener: boolean): boolean
   /** Is called before ioredis rejects the commands that are in flight, the queued ones, or both. */
   flush?(error: Error, queues: { readonly inFlight: boolean; readonly queued: boolean }): void
 }

@@ -1,4 +1,5 @@
 import type { Address } from '../base/address.js'
+import type { ClientEventBase } from '../base/client-name.js'
 
 /** A journaled write that is, or may be, missing on the new master. */
 export interface LostCommand {
@@ -35,9 +36,7 @@ export const LOSS_REASONS = [
 ] as const
 
 /** The event `writes-lost` of a client, and the message on the channel `switchmaster:writes-lost`. */
-export interface WritesLostEvent {
-  /** The master name, as configured in Sentinel. */
-  readonly masterName: string
+export interface WritesLostEvent extends ClientEventBase {
   /** The new master lacks at least this many of this client's acknowledged writes. */
   readonly atLeast: number
   /** It lacks at most this many. Never 0. */

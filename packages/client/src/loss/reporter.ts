@@ -276,6 +276,7 @@ export class LossReporter implements WriteObserver, Orphan {
       const isByMarker = doubtful.every((span) => finalFateOf(span) === 'missing')
       this.#report({
         masterName: settings.masterName,
+        clientName: this.#parts.redis.name,
         atLeast: isFinal ? atLeast : 0,
         atMost,
         unreplicated: isFinal ? unreplicated : 0,

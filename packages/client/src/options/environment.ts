@@ -2,7 +2,7 @@ import { isIP } from 'node:net'
 import { configError, SwitchmasterError } from '../base/errors.js'
 import { isHost, parseAddress, parseAddressList, parsePort, SENTINEL_PORT } from './address.js'
 import type { Layer } from './layers.js'
-import { nearNameHints } from './near-names.js'
+import { isForAddress, nearNameHints } from './near-names.js'
 import type { Seed } from './resolved.js'
 import { STANDALONE_HINT } from './standalone.js'
 import { isOff, isQuoted, lookUp, unquote } from './text.js'
@@ -170,7 +170,7 @@ const url = (surroundings: OptionSources): Located | undefined => {
 const pod = (name: string, { env }: OptionSources): Located | undefined =>
   lookUp(env, VARIABLES.pod) ? bySentinels([{ host: name, port: SENTINEL_PORT }], VARIABLES.pod) : undefined
 
-const addressHints = (env: Environment): string[] => nearNameHints(env, (setting) => setting === 'sentinels')
+const addressHints = (env: Environment): string[] => nearNameHints(env, isForAddress)
 
 const isStandaloneUrl = (from: OptionSources): boolean => {
   try {

@@ -1,5 +1,6 @@
+import { SENTINEL_PORT } from './address.js'
 import { variableOf } from './known-options.js'
-import type { Resolved } from './resolved.js'
+import { type Resolved, standaloneOf } from './resolved.js'
 import { isOff, lookUp, parseBoolean, unquote } from './text.js'
 import type { Environment } from './types.js'
 import { suggest } from './typos.js'
@@ -15,12 +16,13 @@ interface NearName {
 }
 
 const NEAR_NAMES: readonly NearName[] = [
-  { setting: 'sentinels', known: ['SENTINELS'], others: /^SENTINEL_(HOSTS?|NODES|ADDR(S|ESS(ES)?)?)$/ },
-  { setting: 'sentinels', known: ['URL'], others: /^(HOST(NAME)?|DSN|CONNECTION_STRING|SENTINEL_UR[IL]S?)$/ },
+  { setting: 'sentinels', known: ['SENTINELS'], others: /^SENTINEL_(HOSTS?|NODES|SERVERS|ADDR(S|ESS(ES)?)?)$/ },
+  { setting: 'sentinelPort', known: [], others: /^SENTINEL_PORT$/, cure: 'write each sentinel as host:port' },
+  { setting: 'address', known: ['URL'], others: /^(HOST(NAME)?|DSN|CONNECTION_STRING|SENTINEL_UR[IL]S?)$/ },
   {
     setting: 'name',
     known: ['SENTINEL_MASTER_NAME'],
-    others: /^(SENTINEL_(MASTER|NAME)|(SENTINEL_)?MASTER_(NAME|SET))$/,
+    others: /^(SENTINEL_(MASTER|NAME|SERVICE|GROUP)|(SENTINEL_)?(MASTER|SERVICE|GROUP)_(NAME|SET|ID|GROUP))$/,
   },
   { setting: 'username', known: ['USERNAME'], others: /^USER$/ },
   { setting: 'password', known: ['PASSWORD'], others: /^(PASS|PWD|AUTH|AUTH_TOKEN)$/ },
@@ -30,13 +32,13 @@ const NEAR_NAMES: readonly NearName[] = [
   {
     setting: 'tls',
     known: [],
-    others: /^(USE_|ENABLE_)?(TLS|SSL)(_ENABLED?)?$/,
+    others: /^(SENTINEL_)?(USE_|ENABLE_)?(TLS|SSL)(_ENABLED?)?$/,
     cure: 'set REDIS_TLS_CA, or put a rediss+sentinel:// URL in REDIS_URL',
   },
   {
     setting: 'db',
     known: [],
-    others: /^(DB|DATABASE)(_INDEX|_NUMBER)?$/,
+    others: /^(SENTINEL_)?(DB|DATABASE)(_INDEX|_NUMBER)?$/,
     cure: 'pass the option db, or put the database in REDIS_URL',
   },
   // A plain REDIS_PREFIX is usually for a library such as BullMQ, which refuses `keyPrefix`.
@@ -44,7 +46,10 @@ const NEAR_NAMES: readonly NearName[] = [
   { setting: 'durable', known: [], others: /^DURABLE$/, cure: 'pass the option durable' },
 ]
 
-const isDefault = (text = ''): boolean => isOff(text) || ['', 'mymaster', 'default'].includes(unquote(text))
+/** Kubernetes sets `NAME_PORT` to a `tcp://` URL for each Service. */
+const isDefault = (text = ''): boolean => isOff(text) || /^(|mymaster|default|26379|tcp:.*)$/.test(unquote(text))
+
+export const isForAddress = (setting: string): boolean => setting === 'sentinels' || setting === 'address'
 
 const hintFor = (name: string, text: unknown, isOpen: (setting: string) => boolean, toUseUrl: string): string[] => {
   const [, rest = '', file = ''] = /^REDIS_(.*?)(_FILE)?$/.exec(name.toUpperCase()) ?? []
@@ -52,7 +57,7 @@ const hintFor = (name: string, text: unknown, isOpen: (setting: string) => boole
   const near =
     NEAR_NAMES.find(({ others }) => others.test(rest)) ?? NEAR_NAMES.find(({ known }) => suggest(rest, known))
   // A switch such as REDIS_SENTINEL=true is the application's own, and holds no address.
-  if (!near || !isOpen(near.setting) || (near.setting === 'sentinels' && parseBoolean(text))) return []
+  if (!near || !isOpen(near.setting) || (isForAddress(near.setting) && parseBoolean(text))) return []
   const meant = near.others.test(rest) ? near.known[0] : suggest(rest, near.known)
   const cure = near.cure ?? `set REDIS_${meant}${file} instead`
   const more = toUseUrl && cure.includes('REDIS_URL') ? ` To use that URL, ${toUseUrl}.` : ''
@@ -61,19 +66,25 @@ const hintFor = (name: string, text: unknown, isOpen: (setting: string) => boole
 
 /**
  * Hints for the variables that look like ours. `isOpen` tells whether a setting still lacks a value, and `toUseUrl` has the
- * steps without which `REDIS_URL` would be ignored. No variable of ours is for a port, and Kubernetes sets one for each Service.
+ * steps without which `REDIS_URL` would be ignored.
  */
 export const nearNameHints = (env: Environment, isOpen: (setting: string) => boolean, toUseUrl = ''): string[] =>
   Object.keys(env)
-    .filter((name) => /^\uFEFF?REDIS_(?!.*PORT$)/i.test(name) && !isDefault(env[name]))
+    .filter((name) => /^\uFEFF?REDIS_(SENTINEL_PORT$|(?!.*PORT$))/i.test(name) && !isDefault(env[name]))
     .flatMap((name) => hintFor(name.replace(/^\uFEFF/, ''), env[name], isOpen, toUseUrl))
 
 /** A setting that has a value needs no hint: the program has probably read the variable itself. */
 export const isUnset = (resolved: Resolved, setting: string, env: Environment): boolean => {
   const options: Readonly<Record<string, unknown>> = { ...resolved.ioredis }
-  const source = resolved.provenance.find((row) => row.setting === setting)?.source
+  const sourceOf = (name: string): string | undefined => resolved.provenance.find((row) => row.setting === name)?.source
+  const source = sourceOf(setting)
   // Kubernetes sets this address by itself, so the user may have meant another variable.
-  if (setting === 'sentinels') return source?.endsWith('_SERVICE_HOST') === true && !options.service
+  if (isForAddress(setting)) {
+    if (resolved.kind === 'plain') return setting === 'sentinels' && !standaloneOf(resolved)
+    return sourceOf('sentinels')?.endsWith('_SERVICE_HOST') === true && !options.service
+  }
+  if (setting === 'sentinelPort')
+    return resolved.kind === 'sentinel' && resolved.seeds.some(({ port }) => port === SENTINEL_PORT)
   if (resolved.kind === 'plain' && /^(name|sentinel)/.test(setting)) return false
   const provider = /^sentinel/.test(setting) ? options.sentinelCredentials : options.credentials
   if (provider && /name$|password$/i.test(setting) && setting !== 'name') return false

@@ -1,10 +1,10 @@
 import { type Meter, metrics } from '@opentelemetry/api'
 import type { ProtectionChangedEvent } from '../delivery/protection.js'
-import type { CacheMessage, CommandMessage, Fate } from '../delivery/tally.js'
+import type { CacheMessage, CacheStats, CommandMessage, Fate } from '../delivery/tally.js'
 import type { OutageMessage, WritesBlockedMessage } from '../delivery/write-outage.js'
 import { listen } from '../listen.js'
 import { LOSS_REASONS } from '../loss/report.js'
-import { attributesOf } from './attributes.js'
+import { attributesOf, isSameSeries, type Subject } from './attributes.js'
 import { LeaseCounter } from './lease-counter.js'
 
 const LEASE_STATES = ['expired', 'waived'] as const
@@ -129,7 +129,7 @@ export const recordMetrics = (meter: Meter = metrics.getMeter('@switchmaster/cli
   /** One event for each client that is counted in `reduced`. */
   const reductions: ProtectionChangedEvent[] = []
 
-  const countReduced = (change: number, event: Pick<ProtectionChangedEvent, 'masterName' | 'reason'>): void => {
+  const countReduced = (change: number, event: Subject & Pick<ProtectionChangedEvent, 'reason'>): void => {
     if (event.reason) reduced.add(change, { ...attributesOf(event), 'switchmaster.reason': event.reason })
   }
   const countBlocked = (change: number, event: Omit<WritesBlockedMessage, 'topologyId'> | undefined): void => {
@@ -139,11 +139,11 @@ export const recordMetrics = (meter: Meter = metrics.getMeter('@switchmaster/cli
     if (event.reason)
       outages.record(event.outageMs / 1000, { ...attributesOf(event), 'switchmaster.reason': event.reason })
   }
-  const countLost = (event: { readonly masterName: string }, atLeast: number, atMost: number): void => {
+  const countLost = (event: Subject, atLeast: number, atMost: number): void => {
     lost.add(atLeast, { ...attributesOf(event), 'switchmaster.bound': 'at_least' })
     lost.add(atMost, { ...attributesOf(event), 'switchmaster.bound': 'at_most' })
   }
-  const countCache = (event: Omit<CacheMessage, 'cacheId' | 'entries' | 'bytes'>): void => {
+  const countCache = (event: Subject & Omit<CacheStats, 'entries' | 'bytes'>): void => {
     cacheReads.add(event.hits, { ...attributesOf(event), 'switchmaster.result': 'hit' })
     cacheReads.add(event.misses, { ...attributesOf(event), 'switchmaster.result': 'miss' })
     invalidations.add(event.invalidations, attributesOf(event))
@@ -152,9 +152,9 @@ export const recordMetrics = (meter: Meter = metrics.getMeter('@switchmaster/cli
   const measureCaches = (event: CacheMessage): void => {
     if (event.entries > 0) caches.set(event.cacheId, event)
     else caches.delete(event.cacheId)
-    const ofMaster = [...caches.values()].filter(({ masterName }) => masterName === event.masterName)
+    const ofSeries = [...caches.values()].filter((cache) => isSameSeries(cache, event))
     for (const size of ['entries', 'bytes'] as const) {
-      const total = ofMaster.reduce((sum, cache) => sum + cache[size], 0)
+      const total = ofSeries.reduce((sum, cache) => sum + cache[size], 0)
       cacheSizes[size].record(total, attributesOf(event))
     }
   }
@@ -166,23 +166,27 @@ export const recordMetrics = (meter: Meter = metrics.getMeter('@switchmaster/cli
       leaseStates.add(after[state] - before[state], { ...attributesOf(transition), 'switchmaster.state': state })
     if (hold) leaseHolds.record(hold.tookMs / 1000, { ...attributesOf(transition), 'switchmaster.reason': hold.reason })
   })
+  /** Prometheus sees no increase in a counter that begins with 1. */
+  const startAtZero = (event: Subject): void => {
+    for (const fate of ['held', 'resent', 'uncertain', 'refused'])
+      commands.add(0, { ...attributesOf(event), 'switchmaster.fate': fate })
+    countReduced(0, { ...event, reason: 'no-replica' })
+    reconnects.add(0, attributesOf(event))
+    countLost(event, 0, 0)
+    unreplicated.add(0, attributesOf(event))
+    for (const reason of LOSS_REASONS) lossReports.add(0, { ...attributesOf(event), 'switchmaster.reason': reason })
+    countCache({ ...event, hits: 0, misses: 0, invalidations: 0, evictions: 0 })
+  }
   const stop = listen({
     ...leases.listeners,
-    // Prometheus sees no increase in a counter that begins with 1.
     discovered(event) {
       for (const standing of ['confirmed', 'provisional'])
         failovers.add(0, { ...attributesOf(event), 'switchmaster.standing': standing })
-      for (const fate of ['held', 'resent', 'uncertain', 'refused'])
-        commands.add(0, { ...attributesOf(event), 'switchmaster.fate': fate })
       for (const state of LEASE_STATES) leaseStates.add(0, { ...attributesOf(event), 'switchmaster.state': state })
       countBlocked(0, { ...event, reason: 'connection' })
-      countReduced(0, { ...event, reason: 'no-replica' })
-      reconnects.add(0, attributesOf(event))
-      countLost(event, 0, 0)
-      unreplicated.add(0, attributesOf(event))
-      for (const reason of LOSS_REASONS) lossReports.add(0, { ...attributesOf(event), 'switchmaster.reason': reason })
-      countCache({ ...event, hits: 0, misses: 0, invalidations: 0, evictions: 0 })
+      startAtZero(event)
     },
+    connected: startAtZero,
     switched: (event) => failovers.add(1, { ...attributesOf(event), 'switchmaster.standing': event.standing }),
     released: (event) =>
       fences.record(event.tookMs / 1000, { ...attributesOf(event), 'switchmaster.reason': event.reason }),
@@ -199,9 +203,8 @@ export const recordMetrics = (meter: Meter = metrics.getMeter('@switchmaster/cli
       else blockedTopologies.delete(event.topologyId)
     },
     'protection-changed'(event) {
-      const { masterName, previous } = event
       // A reduction from before the recording began has not been counted.
-      const at = reductions.findIndex((each) => each.masterName === masterName && each.reason === previous.reason)
+      const at = reductions.findIndex((each) => isSameSeries(each, event) && each.reason === event.previous.reason)
       if (at >= 0) for (const ended of reductions.splice(at, 1)) countReduced(-1, ended)
       countReduced(1, event)
       if (event.reason) reductions.push(event)

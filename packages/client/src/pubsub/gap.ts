@@ -1,5 +1,6 @@
 import { channel } from 'node:diagnostics_channel'
 import { type Address, formatAddress, sameAddress } from '../base/address.js'
+import type { ClientEventBase } from '../base/client-name.js'
 import { type Clock, nextTick, timeOfDay } from '../base/clock.js'
 import type { TopologyConnector } from '../connection/connector.js'
 import type { Adapter } from '../ioredis/adapter.js'
@@ -18,9 +19,7 @@ import { isStaleMaster, watchStaleMaster } from './stale-master.js'
 export type GapReason = 'disconnected' | 'not-replicated' | 'not-permitted' | 'too-slow' | 'notifications'
 
 /** The event `message-gap` of a client, and the message on the channel `switchmaster:message-gap`. */
-export interface MessageGapEvent {
-  /** The master name, as configured in Sentinel. */
-  readonly masterName: string
+export interface MessageGapEvent extends ClientEventBase {
   readonly reason: GapReason
   /** Messages that were published between `since` and `until`, which are `Date.now()` values, may be missing. */
   readonly since: number
@@ -138,7 +137,13 @@ export class GapReporter {
     const until = timeOfDay()
     const lastedMs = clock.now() - since + watch.withLatency(MARGIN_MS)
     const { masterName } = access.settings
-    const event: MessageGapEvent = { masterName, reason, since: Math.floor(until - lastedMs), until }
+    const event: MessageGapEvent = {
+      masterName,
+      clientName: redis.name,
+      reason,
+      since: Math.floor(until - lastedMs),
+      until,
+    }
     nextTick(() => {
       gaps.publish(event)
       redis.emit('message-gap', event)

@@ -6,6 +6,7 @@ import { warnOnce } from '../base/warn.js'
 import type { LeaseChange } from '../lease/write-lease.js'
 import type { AsideReason } from '../sentinels/aside.js'
 import type { TopologyEventBase, TopologyEvents } from './events.js'
+import type { Published } from './published.js'
 import type { TopologyReplica, TopologySentinel, TopologySnapshot } from './snapshot.js'
 import type { Consequence } from './state.js'
 import type { Topology } from './topology.js'
@@ -17,17 +18,22 @@ export const LEASE_WAIVED: string =
 /** The cause of an event that follows from a time limit, and not from a server's report. */
 export const TIME_PASSED = 'time passed'
 
+/** These events describe the state of one watch, which starts by itself and has its own lease. */
+const OF_ONE_WATCH = /^(discovered$|lease-)|-changed$/
+
 /** Turns what has happened into the events of `redis.topology`, and into messages on `switchmaster:*` of diagnostics_channel. */
 export class Announcer {
   /** How many failovers there were, and for how long writes were held in all. */
   readonly past = { failovers: 0, fencedMs: 0 }
   readonly #topology: Topology
   readonly #clock: Clock
+  readonly #published: Published | undefined
   #replicas = ''
   #sentinels = ''
   #isForewarned = true
 
-  constructor(topology: Topology, clock: Clock) {
+  constructor(topology: Topology, clock: Clock, published?: Published) {
+    this.#published = published
     this.#topology = topology
     this.#clock = clock
   }
@@ -121,8 +127,14 @@ export class Announcer {
     return { masterName: this.#topology.masterName, epoch, at: timeOfDay(), cause }
   }
 
+  #isNewToProcess(event: keyof TopologyEvents, payload: object): boolean {
+    if (!this.#published || OF_ONE_WATCH.test(event)) return true
+    const { masterName, from = this.#topology.master, to, sentinel } = payload as Partial<Record<string, unknown>>
+    return this.#published.isNew(JSON.stringify([event, masterName, from, to, sentinel]), this, this.#clock.now())
+  }
+
   #emit<E extends keyof TopologyEvents>(event: E, payload: Parameters<TopologyEvents[E]>[0]): void {
-    channel(`switchmaster:${event}`).publish(payload)
+    if (this.#isNewToProcess(event, payload)) channel(`switchmaster:${event}`).publish(payload)
     const emit = this.#topology.emit as (event: E, payload: unknown) => boolean
     tellListeners(() => emit.call(this.#topology, event, payload))
   }

@@ -128,7 +128,7 @@ export class MasterWatch {
     this.#sentinels = sentinels
     this.#state = initialState(world.clock.now(), timing.askBudgetMs)
     this.topology = new Topology(name, () => this.#snapshot())
-    this.#announcer = new Announcer(this.topology, world.clock)
+    this.#announcer = new Announcer(this.topology, world.clock, world.published)
     this.#votes = new SentinelVotes({
       name,
       clock: world.clock,

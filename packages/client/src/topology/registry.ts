@@ -11,12 +11,15 @@ import { systemResolver } from '../sentinels/seeds.js'
 import { watchForStrangers } from '../sentinels/strangers.js'
 import { hostNames } from '../server/host-names.js'
 import { observe } from './observe.js'
+import { Published } from './published.js'
 import type { World } from './surroundings.js'
 import { Watcher } from './watcher.js'
 
 // A client holds on to its watcher for as long as it lives itself, ended or not: so there is never a second watcher
 // for the same sentinels, and none is kept for clients that are gone.
 const watchers = new Shared<Watcher>()
+
+const published = new Published()
 
 const systemWorld = (): World => ({
   clock: systemClock,
@@ -27,6 +30,7 @@ const systemWorld = (): World => ({
   retainNames: () => hostNames.retain(),
   createClient: createSentinelClient,
   observe,
+  published,
 })
 
 /** The watcher over these sentinels: one for each set of them in a process, whatever the number of clients. */

@@ -8,6 +8,7 @@ import type { createSentinelClient } from '../sentinels/client.js'
 import type { Contact } from '../sentinels/link.js'
 import type { Resolver } from '../sentinels/seeds.js'
 import type { observe } from './observe.js'
+import type { Published } from './published.js'
 import type { TopologySentinel } from './snapshot.js'
 
 /** All that reaches the watches over sentinels and masters, or is decided for them. The simulation has its own. */
@@ -22,6 +23,7 @@ export interface World {
   readonly retainNames?: () => () => void
   readonly createClient: typeof createSentinelClient
   readonly observe: typeof observe
+  readonly published?: Published
 }
 
 /** What a master's watch needs of the connections to the sentinels. */

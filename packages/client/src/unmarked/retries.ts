@@ -452,7 +452,7 @@ const settle = (
     else if (refused && (own || !reply || command === group.transaction?.end)) {
       const error = reply?.error ?? refused.cause
       if (error !== refused.cause) error.cause = refused.cause
-      command.reject(withOutcome(error, mayHaveRun(command)))
+      rejectQuietly(command, withOutcome(error, mayHaveRun(command)))
     } else if (reply) redis.settle(item, reply.error)
     else rejectQuietly(command, transactionLost(command.name, mayHaveRun(command)))
   }

@@ -1,0 +1,59 @@
+import { MeterProvider, MetricReader } from '@opentelemetry/sdk-metrics'
+import { logTo, Redis } from '@switchmaster/client'
+import { recordMetrics } from '@switchmaster/client/otel'
+import { expect, it, onTestFinished, vi } from 'vitest'
+import { startLocal } from '../../../../e2e/src/index.js'
+import { errorsOf, optionsFor, told } from '../support.js'
+
+class Reader extends MetricReader {
+  async onShutdown() {}
+  async onForceFlush() {}
+}
+
+it('a crash is logged and counted once, each of its errors once, and what concerns one client by its name', async () => {
+  const [lines, reader] = [[] as string[], new Reader()]
+  onTestFinished(logTo({ info: (line) => lines.push(line), warn: (line) => lines.push(line) }))
+  onTestFinished(recordMetrics(new MeterProvider({ readers: [reader] }).getMeter('test')))
+  const printed = vi.spyOn(console, 'error')
+  onTestFinished(() => printed.mockRestore())
+  await using cluster = await startLocal({ downAfterMs: 1500 })
+  await using orders = new Redis(optionsFor(cluster, { connectionName: 'orders' }))
+  await using cache = new Redis(optionsFor(cluster, { failover: { reportLoss: false, isolation: 'serve' } }))
+  await using other = new Redis(optionsFor(cluster, { timing: { askBudgetMs: 900 } }))
+  const clients = [orders, cache, other]
+  const errors = errorsOf(other)
+  let attempts = 0
+  other.on('reconnecting', () => attempts++)
+  await Promise.all(clients.map((redis) => redis.set('a', 1)))
+
+  const switched = clients.map((redis) => told(redis, 'switched'))
+  await cluster.kill(cluster.master)
+  await Promise.all([...switched, ...clients.map((redis) => redis.set('a', 2))])
+
+  const linesWith = (text: string) => lines.filter((line) => line.includes(text))
+  expect(linesWith('master changed from')).toHaveLength(1)
+  expect(linesWith('started (')).toHaveLength(1)
+  expect(linesWith('writes resumed')).toContainEqual(expect.stringMatching(/\[client orders\]$/))
+  // Only the clients without a listener have their errors logged.
+  expect(linesWith('ECONNREFUSED').filter((line) => !line.includes('writes'))).toEqual([
+    expect.stringMatching(/\[client (orders|#\d+)\]$/),
+    expect.stringMatching(/\[client (orders|#\d+)\]$/),
+  ])
+  expect(printed).not.toHaveBeenCalled()
+  expect(errors.length).toBe(new Set(errors.map(({ message }) => message)).size)
+  expect(attempts).toBeGreaterThan(errors.length)
+
+  const metrics = (await reader.collect()).resourceMetrics.scopeMetrics.flatMap((scope) => scope.metrics)
+  const pointsOf = (name: string) => metrics.find(({ descriptor }) => descriptor.name === name).dataPoints
+  expect(pointsOf('switchmaster.failovers').reduce((sum, { value }) => sum + value, 0)).toBe(1)
+  const reconnects = pointsOf('switchmaster.reconnects').map(({ attributes, value }) => [
+    attributes['switchmaster.client_name'],
+    value,
+  ])
+  expect(new Map(reconnects)).toEqual(
+    new Map([
+      ['orders', 1],
+      [undefined, 2],
+    ]),
+  )
+})
