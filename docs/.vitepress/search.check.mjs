@@ -13,7 +13,7 @@ const FIRST_RESULTS = {
   'data loss': 'guarantees',
   downtime: 'guarantees',
   latency: 'benchmarks',
-  'network partition': 'guarantees',
+  'network partition': 'without-durable-writes',
   'certificate rotation': 'security',
   standalone: 'options',
   READONLY: 'runbook',

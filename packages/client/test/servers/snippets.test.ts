@@ -33,7 +33,7 @@ afterAll(() => cluster?.close())
 /** What a page leaves out because it stands further up. */
 const completed = (code: string): string => {
   const before = [
-    code.includes('import { Redis }') ? '' : "import { createPool, Redis } from '@switchmaster/client'",
+    /^import .*\bRedis\b/m.test(code) ? '' : "import { createPool, Redis } from '@switchmaster/client'",
     code.includes('const redis =') ? '' : 'const redis = new Redis()',
     'const signal = AbortSignal.timeout(5000)',
   ]

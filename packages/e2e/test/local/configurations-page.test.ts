@@ -3,6 +3,7 @@ import { mkdtemp, readFile, rm, symlink, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { delimiter, join } from 'node:path'
 import { loadAllYaml } from '@kubernetes/client-node'
+import { outcomeOf } from '@switchmaster/client'
 import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest'
 import { Relays } from '../../../client/test/servers/relay.js'
 import { next, reached, within } from '../../../client/test/servers/support.js'
@@ -98,7 +99,7 @@ const replicated = async (cluster: LocalCluster, key: string): Promise<void> => 
 beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'configurations-'))
   await symlink(join(ROOT, 'neighbours/node_modules'), join(folder, 'node_modules'))
-  for (const level of ['warn', 'error'] as const) vi.spyOn(console, level).mockImplementation(() => {})
+  for (const level of ['info', 'warn', 'error'] as const) vi.spyOn(console, level).mockImplementation(() => {})
 })
 beforeEach(({ skip }) => skip(helmMissing, 'needs Helm'))
 afterAll(() => rm(folder, { recursive: true }))
@@ -134,7 +135,7 @@ describe.concurrent('the code', () => {
     const { cluster, page } = fixture
     await page.credit('ada', 'p-1', 1)
     await Promise.all([next(page.redis, 'close'), ...cluster.nodes.map((node) => cluster.kill(node))])
-    expect(await within(20_000, 'the timeout', page.credit('ada', 'p-2', 1))).toEqual({ status: 'not-stored' })
+    expect(await within(20_000, 'the timeout', page.saveOrder('1', '{}'))).toBe('not-executed')
   })
 
   it('of the cache answers from the source while there is no master, and caches again afterwards', async () => {
@@ -170,7 +171,7 @@ describe.concurrent('the code', () => {
       const during = page.enqueue('during', {})
       await replicated(cluster, 'bull:mail:during')
       await cluster.kill(cluster.master)
-      expect([await during, await page.enqueue('after', {})]).toEqual(['accepted', 'accepted'])
+      expect([await during, await page.enqueue('after', {})]).toMatchObject([{ id: 'during' }, { id: 'after' }])
       await vi.waitFor(() => expect([...done]).toEqual(['during', 'after']), SOON)
     } finally {
       await worker.close(true)
@@ -180,11 +181,11 @@ describe.concurrent('the code', () => {
   it('of the queue accepts no job without a replica, adds a retried job once, and throws if Redis is full', async () => {
     await using fixture = await start('Job queue')
     const { cluster, page } = fixture
-    expect(await page.enqueue('first', {})).toBe('accepted')
+    await page.enqueue('first', {})
     for (const node of replicasOf(cluster)) await cluster.pause(node)
-    expect(await page.enqueue('second', {})).toBe('try-again')
+    await expect(page.enqueue('second', {})).rejects.toThrow('timed out')
     for (const node of replicasOf(cluster)) await cluster.resume(node)
-    expect(await page.enqueue('second', {})).toBe('accepted')
+    await page.enqueue('second', {})
     expect(await page.queue.getWaitingCount()).toBe(2)
 
     await cluster.command(cluster.master, 'CONFIG', 'SET', 'maxmemory', 1)
@@ -194,22 +195,18 @@ describe.concurrent('the code', () => {
   it('of the data stores each write once through a crash, also if its reply cannot be kept', async () => {
     await using fixture = await start('Data that must not be lost')
     const { cluster, relays, page } = fixture
-    expect(await page.credit('ada', 'p-1', 500)).toEqual({ status: 'stored', reply: '500' })
+    expect(await page.credit('ada', 'p-1', 500)).toBe('500')
     relays.of(cluster.master).deafen()
     const writes = Promise.all([
       page.credit('ada', 'p-2', 100),
-      page.store(page.redis.incr('order:id')),
-      page.store(page.redis.rpush('long', Array(7000).fill('x'))),
+      page.saveOrder('1', '{}'),
+      page.redis.incr('order:id'),
+      page.redis.rpush('long', Array(7000).fill('x')).catch(outcomeOf),
     ])
     await replicated(cluster, 'long')
     await cluster.kill(cluster.master)
-    expect(await writes).toEqual([
-      { status: 'stored', reply: '600' },
-      { status: 'stored', reply: 1 },
-      { status: 'stored' },
-    ])
+    expect(await writes).toEqual(['600', 'executed', 1, 'executed'])
     expect([await page.redis.get('order:id'), await page.redis.llen('long')]).toEqual(['1', 7000])
-    await expect(page.store(page.redis.incr('long'))).rejects.toThrow('WRONGTYPE')
   })
 
   it('of the data tells an unconfirmed write from an unsent one, and credits both once when they are repeated', async () => {
@@ -218,14 +215,14 @@ describe.concurrent('the code', () => {
     const onMaster = async (...command: [string, string]) => String(await cluster.command(cluster.master, ...command))
     await page.credit('ada', 'p-1', 1)
     for (const node of replicasOf(cluster)) await cluster.pause(node)
-    const sent = page.credit('ada', 'p-2', 10)
+    const sent = page.credit('ada', 'p-2', 10).catch(outcomeOf)
     await vi.waitUntil(async () => (await onMaster('INFO', 'replication')).includes('good_slaves:0'), SOON)
-    expect(await page.credit('ada', 'p-3', 100)).toEqual({ status: 'not-stored' })
-    expect(await sent).toEqual({ status: 'unconfirmed' })
+    expect(await page.credit('ada', 'p-3', 100).catch(outcomeOf)).toBe('not-executed')
+    expect(await sent).toBe('unknown')
     expect(await onMaster('GET', 'balance:ada')).toBe('11')
 
     for (const node of replicasOf(cluster)) await cluster.resume(node)
-    expect(await page.credit('ada', 'p-2', 10)).toEqual({ status: 'stored', reply: '11' })
-    expect(await page.credit('ada', 'p-3', 100)).toEqual({ status: 'stored', reply: '111' })
+    expect(await page.credit('ada', 'p-2', 10)).toBe('11')
+    expect(await page.credit('ada', 'p-3', 100)).toBe('111')
   })
 })

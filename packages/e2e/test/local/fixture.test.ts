@@ -11,3 +11,7 @@ test.for([1, 2, 3, 4])('what is written first has replicas that get it (%i)', as
   }
   expect(await until(has, { everyMs: 5, timeoutMs: 200, what: 'the replicas to have it' })).toBe(true)
 })
+
+test('the cluster is still there for an application that closes in onTestFinished', ({ redis, onTestFinished }) => {
+  onTestFinished(async () => expect(await redis.command(redis.master, 'PING')).toBe('PONG'))
+})

@@ -16,9 +16,9 @@ const isRecovered = (name: string): boolean => {
   return specOf(form ?? { name }).scriptReply !== undefined
 }
 
-it('every write command of ioredis is either recovered or named under "Unrecoverable replies" in the docs', () => {
+it('every write command of ioredis is either recovered or named under "Rejected commands" in the docs', () => {
   const page = readFileSync(new URL('../../../../../docs/durable-writes.md', import.meta.url), 'utf8')
-  const section = /# Unrecoverable replies\n(.*?)(?:\n#|$)/s.exec(page)?.[1] ?? ''
+  const section = /# Rejected commands\n(.*?)(?:\n#|$)/s.exec(page)?.[1] ?? ''
   const writes = [...table.list.filter((name) => table.hasFlag(name, 'write')), ...UNFLAGGED]
   expect(writes.length).toBeGreaterThan(100)
   expect(writes.filter((name) => !isRecovered(name) && !section.includes(`\`${name.toUpperCase()}\``))).toEqual([])

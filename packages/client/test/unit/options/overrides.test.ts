@@ -54,6 +54,10 @@ describe('a setting that loses', () => {
     [{ ...list, REDIS_PASWORD_FILE: '/password' }, [], /set REDIS_PASSWORD_FILE instead/],
     [{ ...list, redis_password: 'hunter2' }, [], /set REDIS_PASSWORD instead/],
     [{ ...list, REDIS_MASTER_NAME: 'b' }, [], /set REDIS_SENTINEL_MASTER_NAME instead/],
+    [{ ...list, REDIS_SENTINEL_SERVICE_NAME: 'b' }, [], /set REDIS_SENTINEL_MASTER_NAME instead/],
+    [{ ...list, REDIS_SENTINEL_SERVICE: 'b' }, [], /set REDIS_SENTINEL_MASTER_NAME instead/],
+    [{ REDIS_SENTINELS: 'a,b', REDIS_SENTINEL_PORT: '27123' }, [], /^REDIS_SENTINEL_PORT is not read.* host:port/],
+    [{ REDIS_URL: 'redis://a', REDIS_SENTINEL_HOSTS: 'b:1' }, [], /set REDIS_SENTINELS instead/],
   ])('has one warning without a secret: %j %j', (env, args, warning) => {
     expect(warningsOf(env, args)).toEqual([expect.stringMatching(warning)])
     expect(warningsOf(env, args).join()).not.toContain('hunter2')
@@ -63,6 +67,8 @@ describe('a setting that loses', () => {
     [{ ...pod, ...list, REDIS_PASSWORD: 'a', REDIS_SENTINEL_PASSWORD: 'b', REDIS_TLS_CA: PEM, REDIS_TLS: 'true' }, []],
     [{ ...pod, REDIS_URL, REDIS_PASSWORD: 'a', REDIS_DB: '3' }, [{ sentinels, password: 'b' }]],
     [{ ...pod, REDIS_URL }, [REDIS_URL]],
+    [{ ...pod, REDIS_SENTINEL_PORT: 'tcp://10.0.0.1:26379' }, []],
+    [{ REDIS_SENTINELS: 'a:27123', REDIS_SENTINEL_PORT: '27123' }, []],
     [{ REDIS_URL, REDIS_USERNAME: 'default' }, []],
     [{}, [REDIS_URL, { username: 'default' }]],
     [{ ...pod, REDIS_SENTINEL: 'true', REDIS_TLS_PORT: 'tcp://a:1', REDIS_PREFIX: 'bull' }, []],

@@ -35,7 +35,7 @@ export const RECONNECT_MS = 6000
 
 const seconds = (ms: number): string => `${ms / 1000} s`
 
-/** The loss window of each fault, as docs/guarantees.md#worst-cases states it. A test compares the two. */
+/** The loss window of each fault, as docs/without-durable-writes.md#worst-cases states it. A test compares the two. */
 export const STATED_WINDOWS: Readonly<Record<Cause, string>> = {
   'master crash': `The last ${seconds(REPLICATION_LAG_MS)} before the crash`,
   'master restart without persistence': 'All data',
