@@ -2,9 +2,9 @@ import { WRITES_PER_SECOND } from '../local/faults/scenarios.js'
 import { type Kind, SETS } from '../local/jobs/job.js'
 import { markdownTable } from '../local/measuring/result-table.js'
 import { HEADLINE_CLIENTS } from '../local/setup/clients.js'
-import { paragraph, range } from './prose.js'
+import { paragraph } from './prose.js'
 import { columnOf, figureOf, type LocalResults, labelOf, type ResultSets, show } from './results.js'
-import { COUNT_HEADINGS, countsOf, mixedColumn } from './tables.js'
+import { COUNT_HEADINGS, countsOf } from './tables.js'
 
 const DOWNTIMES: Readonly<Record<string, Kind>> = {
   'Downtime: planned': 'planned-recommended',
@@ -12,22 +12,20 @@ const DOWNTIMES: Readonly<Record<string, Kind>> = {
   'Lost machine': 'machine-recommended',
 }
 
-/** Compares `durable: true` with `durable: false`, row by row, in both tables of the set `durable`. */
-const durableCost = (results: LocalResults): string => {
-  const againstDefault = (cellsOf: (client: string) => readonly string[]): string => {
-    const reference = cellsOf('Switchmaster').map(Number.parseFloat)
-    return range(
-      cellsOf('`durable: true`').map((cell, row) => Number.parseFloat(cell) / (reference[row] ?? Number.NaN)),
-      1,
-    )
-  }
-  const throughput = againstDefault((client) => columnOf(results, 'exactly-once', client))
-  const latency = againstDefault((client) => mixedColumn(results, client, 'Median (ms)'))
-  return `Durable writes have ${throughput} times the throughput, and ${latency} times the median latency.`
+/** Compares the default with ioredis in the HTTP service. */
+const costOf = (results: LocalResults): string => {
+  const clients = columnOf(results, 'service', 'Client')
+  const cellOf = (heading: string, client: string): string | undefined =>
+    columnOf(results, 'service', heading)[clients.indexOf(client)]
+  const [own, plain, waiting] = ['Switchmaster', 'ioredis', 'ioredis, WAIT'].map(
+    (client) => `${cellOf('HTTP, median (ms)', client)}\u00a0ms and ${cellOf('HTTP, requests/s', client)}`,
+  )
+  return `**The cost:** with a round trip of 1\u00a0ms, [an HTTP service](docs/benchmarks.md#services) has a median latency of ${own}
+    requests a second. ioredis has ${plain}, or with WAIT ${waiting}.`
 }
 
 /** The README's block. It states only figures and their conditions, so that it is true of any run. */
-export const headline = ({ recommended, durable }: ResultSets): string => {
+export const headline = ({ recommended, service }: ResultSets): string => {
   const seconds = (kind: Kind, client: string): string => {
     const { median } = figureOf(recommended, `${kind}-downtime`, client)
     return median === null ? show(median, 'ms') : `${(median / 1000).toFixed(1)}\u00a0s`
@@ -41,5 +39,5 @@ export const headline = ({ recommended, durable }: ResultSets): string => {
     [${recommended.all.length}\u00a0faults](docs/benchmarks.md#failovers): planned failovers, crashes with and without lagging replicas, partitions and
     lost machines. Downtimes are medians.`
   const table = markdownTable(['Client', ...COUNT_HEADINGS, ...Object.keys(DOWNTIMES)], rows)
-  return `${table}\n\n${paragraph(`${conditions} ${durableCost(durable)}`)}`
+  return `${table}\n\n${paragraph(conditions)}\n\n${paragraph(costOf(service))}`
 }

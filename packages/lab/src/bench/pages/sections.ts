@@ -1,4 +1,5 @@
 import { KIND_SETS, type KindSetName } from '../kind/metrics.js'
+import { SERVICE_COLUMNS } from '../local/durable/service.js'
 import { SETS, type SetName } from '../local/jobs/job.js'
 import { remarksOf, unhandledRejectionsOf } from '../local/jobs/run-jobs.js'
 import { estimate, schedule } from '../local/jobs/schedule.js'
@@ -89,6 +90,7 @@ export const sectionsOf = (sets: ResultSets, onKind: KindResultSets): Readonly<R
     'Switchmaster, p99 (ms)',
     'node-redis, p99 (ms)',
   ]),
+  service: storedTable(sets.service, 'service', ['Client', ...SERVICE_COLUMNS.map(({ heading }) => heading)]),
   mixed: mixedTable(sets.durable),
   'exactly-once': storedTable(sets.durable, 'exactly-once', [
     'Command, in flight',

@@ -139,7 +139,7 @@ export const storedTable = (results: LocalResults, kind: Kind, headings: readonl
   )
 
 /** One client's cell for each mixed workload. */
-export const mixedColumn = (results: LocalResults, client: string, heading: string): readonly string[] => {
+const mixedColumn = (results: LocalResults, client: string, heading: string): readonly string[] => {
   const clients = columnOf(results, 'mixed', 'Client')
   if (!clients.includes(client)) throw new Error(`The result file has no client ${client} for mixed.`)
   return columnOf(results, 'mixed', heading).filter((_, row) => clients[row] === client)

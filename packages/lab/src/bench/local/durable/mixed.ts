@@ -1,14 +1,13 @@
-import { type LocalCluster, startLocal } from '@switchmaster/e2e'
-import { count, killAll, type RpcProcess, until } from '@switchmaster/e2e/internal'
+import { startLocal } from '@switchmaster/e2e'
+import { count, killAll, type RpcProcess } from '@switchmaster/e2e/internal'
 import { Redis as IORedis } from 'ioredis'
 import { estimateOf, medianOf } from '../../statistics.js'
-import { callInLoop } from '../measuring/closed-loop.js'
 import { interleave, ratioOf } from '../measuring/interleave.js'
 import type { OpenSample } from '../measuring/open-loop.js'
 import { type RatioGoal, type ResultTable, showRate, showRatio } from '../measuring/result-table.js'
-import { type Address, sentinelOptions } from '../setup/cluster.js'
+import { sentinelOptions } from '../setup/cluster.js'
 import { startClientProcess } from '../setup/start-client.js'
-import { startDelayRelay } from './delay-relay.js'
+import { delayMaster } from './delay-master.js'
 import type { Contestant, MixedApi } from './mixed-process.js'
 import { loadData, WORKLOADS, type WorkloadName } from './mixed-workloads.js'
 
@@ -30,47 +29,11 @@ type Samples = Readonly<Record<Contestant, readonly MixedSample[]>>
 const CONTESTANTS = Object.keys(LABELS) as Contestant[]
 const PROCESS = new URL('./mixed-process.js', import.meta.url)
 const DELAY_MS = 1
-/** A trial that finds more has been disturbed by other work on the machine. */
-const MAX_FORWARDING_MS = 0.25
 const DURATION_MS = 1000
 const MAX_DRAIN_MS = 3000
 /** The last reply of a round can be a few milliseconds late without any backlog. */
 const MIN_SERVED_SHARE = 0.99
 const MAX_LATENCY_RATIO = 1.5
-
-/** Gives the master the relay's address, so that the clients, the replica and the sentinel all reach it with the delay. */
-const routeThrough = async (cluster: LocalCluster, { host, port }: Address): Promise<void> => {
-  const { masterName, master, nodes, sentinels } = cluster
-  const [replica, sentinel] = [nodes.find((node) => node !== master), sentinels[0]]
-  if (!replica || !sentinel) throw new Error('The cluster needs a replica and a sentinel.')
-  const waitFor = (what: string, look: () => Promise<unknown>, pattern: RegExp): Promise<unknown> =>
-    until(async () => pattern.test(String(await look())) || undefined, { what, timeoutMs: 15_000, everyMs: 50 })
-  await cluster.command(sentinel, 'SENTINEL', 'REMOVE', masterName)
-  await cluster.command(replica, 'REPLICAOF', host, port)
-  await waitFor('the replica', () => cluster.command(replica, 'INFO', 'replication'), /master_link_status:up/)
-  await cluster.command(sentinel, 'SENTINEL', 'MONITOR', masterName, host, port, 1)
-  await waitFor('the sentinel', () => cluster.command(sentinel, 'SENTINEL', 'REPLICAS', masterName), /link-status,ok/)
-}
-
-/** The median round trip of a `PING` in the best of several tries, because other work on the machine only adds to it. */
-const pingMs = async ({ host, port }: Address): Promise<number> => {
-  const redis = new IORedis({ host, port })
-  const medians: number[] = []
-  for (let tries = 0; tries < 8; tries++) medians.push((await callInLoop(() => redis.ping(), 1, 100)).p50Ms)
-  redis.disconnect()
-  return Math.min(...medians)
-}
-
-/** What a relay adds to a round trip. */
-const addedMs = async (relay: Address, master: Address): Promise<number> =>
-  (await pingMs(relay)) - (await pingMs(master))
-
-/** Forwarding takes time too, so a trial relay measures how much less the real one has to wait. */
-const calibratedDelayMs = async (master: Address): Promise<number> => {
-  using trial = await startDelayRelay(master, DELAY_MS)
-  const forwardingMs = (await addedMs(trial, master)) / 2 - DELAY_MS
-  return DELAY_MS - Math.min(Math.max(forwardingMs, 0), MAX_FORWARDING_MS)
-}
 
 const offsetOf = async (master: IORedis): Promise<number> => Number((await master.role())[1])
 
@@ -114,9 +77,7 @@ const targetsOf = (workload: WorkloadName, samples: Samples): readonly RatioGoal
 /** Measures mixed reads and writes at fixed rates, with latency. This process runs the relay, and each client has its own. */
 export const measureMixed = async (rounds: number): Promise<ResultTable> => {
   await using cluster = await startLocal({ replicas: 1, sentinels: 1 })
-  using relay = await startDelayRelay(cluster.master, await calibratedDelayMs(cluster.master))
-  await routeThrough(cluster, relay)
-  const roundTripMs = await addedMs(relay, cluster.master)
+  using relay = await delayMaster(cluster, DELAY_MS)
   const entries = CONTESTANTS.map((name) => [name, startClientProcess<MixedApi>(PROCESS)])
   const children: Record<Contestant, RpcProcess<MixedApi>> = Object.fromEntries(entries)
   using _children = killAll(Object.values(children))
@@ -140,7 +101,7 @@ export const measureMixed = async (rounds: number): Promise<ResultTable> => {
     master.disconnect()
   }
   return {
-    title: `mixed: ${DELAY_MS} ms each way, ${rounds} rounds of ${DURATION_MS} ms; the relay adds ${roundTripMs.toFixed(2)} ms to a PING`,
+    title: `mixed: ${DELAY_MS} ms each way, ${rounds} rounds of ${DURATION_MS} ms; the relay adds ${relay.roundTripMs.toFixed(2)} ms to a PING`,
     headings: [
       'Workload, offered',
       'Client',

@@ -4,6 +4,7 @@ import { measureCache } from '../cache/cache.js'
 import { measureCachedService } from '../cache/cached-service.js'
 import { measureExactlyOnce } from '../durable/exactly-once.js'
 import { measureMixed } from '../durable/mixed.js'
+import { measureService } from '../durable/service.js'
 import { measureHeldWrites } from '../faults/held-writes.js'
 import { measureFault } from '../faults/measure-fault.js'
 import { measureMessageDelay } from '../faults/message-delay.js'
@@ -78,6 +79,8 @@ const perform = async ({
       return { samples: [], table: await measureExactlyOnce(rounds) }
     case 'mixed':
       return { samples: [], table: await measureMixed(rounds) }
+    case 'service':
+      return { samples: [], table: await measureService(rounds) }
     case 'cache':
       return { samples: [], table: await measureCache(rounds) }
     case 'cached-service':

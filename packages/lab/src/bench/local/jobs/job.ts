@@ -23,6 +23,7 @@ const OTHER_KINDS = [
   'fleet',
   'exactly-once',
   'mixed',
+  'service',
   'cache',
   'cached-service',
   'import',
@@ -52,6 +53,7 @@ export const SETS: Readonly<Record<SetName, ScenarioSet<Kind>>> = {
   speed: { file: 'docs/benchmarks/speed.json', kinds: ['throughput', 'latency', 'pending-memory', 'import', 'memory'] },
   overhead: { file: 'docs/benchmarks/overhead.json', kinds: ['loss-cost', 'fleet'] },
   durable: { file: 'docs/benchmarks/durable.json', kinds: ['exactly-once', 'mixed'] },
+  service: { file: 'docs/benchmarks/service.json', kinds: ['service'] },
   caching: { file: 'docs/benchmarks/caching.json', kinds: ['cache', 'cached-service'] },
   'full-size': { file: 'docs/benchmarks/full-size.json', kinds: ['full-size'] },
   'lost-machine': { file: 'docs/benchmarks/lost-machine.json', kinds: ['machine-idle', 'machine-busy'] },
@@ -65,6 +67,7 @@ export type SetName =
   | 'speed'
   | 'overhead'
   | 'durable'
+  | 'service'
   | 'caching'
   | 'full-size'
   | 'lost-machine'

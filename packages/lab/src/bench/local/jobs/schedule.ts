@@ -36,6 +36,7 @@ const ROUNDS_PER_RUN: Readonly<Partial<Record<Kind, number>>> = {
   fleet: 4,
   'exactly-once': 3,
   mixed: 1,
+  service: 1,
   cache: 5,
   'cached-service': 5,
 }
@@ -64,6 +65,7 @@ const participants = (kind: Kind, clients: readonly string[]): readonly string[]
     case 'fleet':
     case 'exactly-once':
     case 'mixed':
+    case 'service':
     case 'cache':
     case 'cached-service':
       return clients.filter((name) => name === OURS)
@@ -142,6 +144,8 @@ const secondsFor = (job: Job): number => {
       return 5 + 3.2 * rounds
     case 'mixed':
       return 35 + 25 * rounds
+    case 'service':
+      return 40 + 19 * rounds
     case 'cache':
       return 5 + 0.7 * rounds
     case 'cached-service':
