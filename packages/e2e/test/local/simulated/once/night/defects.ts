@@ -1,4 +1,4 @@
-import type { Check } from '../../../../../src/suites/once/violation.js'
+import type { Check } from '../../../../../src/suites/differential/relay/violation.js'
 import type { Defect } from '../../../explore/planted/defects.js'
 
 /** Each check has at least one defect that breaks it. */

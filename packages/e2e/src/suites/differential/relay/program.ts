@@ -1,7 +1,7 @@
 import type { Redis } from '@switchmaster/client'
 import type { ChainableCommander } from 'ioredis'
-import { requireFromClient } from '../../base/client-library.js'
-import type { Random } from '../../base/random.js'
+import { requireFromClient } from '../../../base/client-library.js'
+import type { Random } from '../../../base/random.js'
 import { DEFINED, FORMS, type Form, KEY_NAMES, type Word, WRONG_KEY } from './forms.js'
 
 /** An error is not kept, because its stack can keep the client's objects alive. */

@@ -1,8 +1,8 @@
 import { once } from 'node:events'
 import { connect } from 'node:net'
 import { createInterface } from 'node:readline'
-import type { ClusterNode } from '../../clusters/cluster.js'
-import { DIRECT_HOST } from '../../clusters/simulated/network/network.js'
+import type { ClusterNode } from '../../../clusters/cluster.js'
+import { DIRECT_HOST } from '../../../clusters/simulated/network/network.js'
 
 /** A write of a program that has taken effect. */
 export interface Execution {

@@ -1,4 +1,4 @@
-import { requireFromClient } from '../../base/client-library.js'
+import { requireFromClient } from '../../../base/client-library.js'
 import { sha1 } from './forms.js'
 
 interface Lua {

@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { Random } from '../../base/random.js'
-import { Link } from '../../clusters/link.js'
-import type { LocalCluster } from '../../clusters/local/cluster.js'
-import { DIRECT_HOST, HOST } from '../../clusters/simulated/network/network.js'
+import type { Random } from '../../../base/random.js'
+import { Link } from '../../../clusters/link.js'
+import type { LocalCluster } from '../../../clusters/local/cluster.js'
+import { DIRECT_HOST, HOST } from '../../../clusters/simulated/network/network.js'
 import { DEFINED } from './forms.js'
 
 type Undo = () => unknown

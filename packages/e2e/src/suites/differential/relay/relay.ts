@@ -1,7 +1,7 @@
 import { connect, type Socket } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { Random } from '../../base/random.js'
-import { DIRECT_HOST } from '../../clusters/simulated/network/network.js'
+import type { Random } from '../../../base/random.js'
+import { DIRECT_HOST } from '../../../clusters/simulated/network/network.js'
 import type { Faults } from './faults.js'
 import { Violation } from './violation.js'
 

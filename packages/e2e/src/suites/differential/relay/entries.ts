@@ -1,6 +1,6 @@
 import { setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
-import { requireFromClient } from '../../base/client-library.js'
+import { requireFromClient } from '../../../base/client-library.js'
 import { report } from './violation.js'
 
 // The parts of the client's `durable/entry.ts` and `durable/backlog.ts` that are watched.

@@ -1,10 +1,10 @@
 // Plays random programs with `resend: 'once'` or `durable` in the simulation.
 import { inspect } from 'node:util'
-import { Trace } from '../../clusters/simulated/network/trace.js'
-import { Simulator } from '../../clusters/simulated/simulator.js'
-import { replayCommand } from '../../reports/replay-command.js'
-import { commandLine, listOf, readRange } from '../../terminal/command-line.js'
-import { runProgram } from '../../terminal/program.js'
+import { Trace } from '../../../clusters/simulated/network/trace.js'
+import { Simulator } from '../../../clusters/simulated/simulator.js'
+import { replayCommand } from '../../../reports/replay-command.js'
+import { commandLine, listOf, readRange } from '../../../terminal/command-line.js'
+import { runProgram } from '../../../terminal/program.js'
 import { PROGRAMS_PER_SEED, playPrograms } from './play.js'
 import { Violation } from './violation.js'
 
