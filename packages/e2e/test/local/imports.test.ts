@@ -27,18 +27,13 @@ const run = async (program: string): Promise<string> =>
   (await promisify(execFile)(process.execPath, ['--input-type=module', '-e', program], { cwd: import.meta.dirname }))
     .stdout
 
-it('without the optional peers the main entry point loads, and its Kubernetes functions name what is missing', async () => {
+it('without the optional peers the entry points load, and startKind() names what is missing', async () => {
   const printed = await run(`
     import { registerHooks } from 'node:module'
     const isPeer = (name) => ['@kubernetes/client-node', '@switchmaster/manifests'].includes(name)
     registerHooks({ resolve: (name, context, next) => next(isPeer(name) ? 'not-installed' : name, context) })
-    const { openApi, startKind } = await import('@switchmaster/e2e')
-    const kind = await import('@switchmaster/e2e/kind')
-    for (const call of [async () => openApi('kubeconfig'), () => startKind({}), () => kind.startKind({})])
-      await call().catch((error) => console.log(error.code, JSON.stringify(error.message)))`)
-  expect(printed.trim().split('\n')).toEqual(
-    Array(3).fill(
-      expect.stringMatching(/^KIND_UNAVAILABLE .*@kubernetes\/client-node and @switchmaster\/manifests.*npm install/),
-    ),
-  )
+    await import('@switchmaster/e2e')
+    const { startKind } = await import('@switchmaster/e2e/kind')
+    await startKind({}).catch((error) => console.log(error.code, JSON.stringify(error.message)))`)
+  expect(printed).toMatch(/^KIND_UNAVAILABLE .*@kubernetes\/client-node and @switchmaster\/manifests.*npm install/)
 })

@@ -1,4 +1,4 @@
-import type { KubernetesObject, V1EnvVar, V1Secret } from '#kubernetes-types'
+import type { KubernetesObject, V1EnvVar, V1Secret } from '@kubernetes/client-node'
 import type { Certificates } from '../certificates.js'
 import type { NodeKind } from '../cluster.js'
 import { found } from './api.js'

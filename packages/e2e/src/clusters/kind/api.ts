@@ -5,7 +5,7 @@ import type {
   KubeConfig,
   KubernetesObjectApi,
   PolicyV1Api,
-} from '#kubernetes-types'
+} from '@kubernetes/client-node'
 import { kubernetesClient } from './peers.js'
 
 /** The parts of the Kubernetes API that the harness uses, for one cluster. */

@@ -1,4 +1,4 @@
-import type { V1EnvVar, V1Pod } from '#kubernetes-types'
+import type { V1EnvVar, V1Pod } from '@kubernetes/client-node'
 import { warnOfUnknownOptions } from '../../base/option-checks.js'
 import type { History } from '../../workloads/writers/history.js'
 import { WRITERS } from '../../workloads/writers/writers.js'

@@ -1,4 +1,4 @@
-import type { KubernetesObject, V1StatefulSet } from '#kubernetes-types'
+import type { KubernetesObject, V1StatefulSet } from '@kubernetes/client-node'
 import { HarnessError } from '../../base/errors.js'
 import type { NodeKind } from '../cluster.js'
 

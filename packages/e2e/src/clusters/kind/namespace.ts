@@ -1,6 +1,5 @@
 import { randomBytes } from 'node:crypto'
-import type { V1ContainerStatus } from '@kubernetes/client-node'
-import type { KubernetesObject, V1Pod } from '#kubernetes-types'
+import type { KubernetesObject, V1ContainerStatus, V1Pod } from '@kubernetes/client-node'
 import { HarnessError, messageOf } from '../../base/errors.js'
 import { warnOfUnknownOptions } from '../../base/option-checks.js'
 import { until, type WaitOptions } from '../../base/wait.js'

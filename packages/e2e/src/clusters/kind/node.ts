@@ -1,4 +1,4 @@
-import type { V1Pod } from '#kubernetes-types'
+import type { V1Pod } from '@kubernetes/client-node'
 import { HarnessError, messageOf } from '../../base/errors.js'
 import type { ClusterNode, NodeKind, NodeState } from '../cluster.js'
 import type { KindNamespace } from './namespace.js'

@@ -1,5 +1,4 @@
-import type { Informer, ObjectCache } from '@kubernetes/client-node'
-import type { V1Pod } from '#kubernetes-types'
+import type { Informer, ObjectCache, V1Pod } from '@kubernetes/client-node'
 import type { EventLog } from '../events.js'
 import type { KindNamespace } from './namespace.js'
 import { kubernetesClient } from './peers.js'

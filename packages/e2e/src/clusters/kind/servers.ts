@@ -1,4 +1,4 @@
-import type { V1Service } from '#kubernetes-types'
+import type { V1Service } from '@kubernetes/client-node'
 import { until } from '../../base/wait.js'
 import type { NodeKind } from '../cluster.js'
 import type { Workload } from './faults/workloads.js'

@@ -1,5 +1,5 @@
-import type { KubernetesObject } from '#kubernetes-types'
-import type { RenderOptions } from '#manifests-types'
+import type { KubernetesObject } from '@kubernetes/client-node'
+import type { RenderOptions } from '@switchmaster/manifests'
 import { type OptionNames, warnOfUnknownOptions } from '../../base/option-checks.js'
 import { EventLog } from '../events.js'
 import { accessBy, type Passwords, type PemTexts, readAccess, secretOf } from './access.js'

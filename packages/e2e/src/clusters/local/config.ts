@@ -71,13 +71,12 @@ export const dataConfig = (
     '',
   ].join('\n')
 
-const monitoring = (master: Address, { masterName, ...settings }: LocalSettings, hook?: string): string[] => [
+const monitoring = (master: Address, { masterName, ...settings }: LocalSettings): string[] => [
   `sentinel monitor ${masterName} ${master.host} ${master.port} ${settings.quorum}`,
   `sentinel down-after-milliseconds ${masterName} ${settings.downAfterMs}`,
   `sentinel failover-timeout ${masterName} ${settings.failoverTimeoutMs}`,
   ...Object.entries(settings.monitorConfig).map(([name, value]) => `sentinel ${name} ${masterName} ${value}`),
   ...(settings.password === undefined ? [] : [`sentinel auth-pass ${masterName} ${quote(settings.password)}`]),
-  ...(hook === undefined ? [] : [`sentinel notification-script ${masterName} ${quote(hook)}`]),
 ]
 
 /** The sentinel.conf a sentinel starts with. It is the sentinel's own from then on: it writes its state there. */
@@ -86,14 +85,13 @@ export const sentinelConfig = (
   masters: Address | readonly Address[],
   settings: LocalSettings,
   certificates: Certificates | undefined,
-  hook?: string,
 ): string => {
   const { sentinelPassword } = settings
   return [
     ...listening(address, settings, certificates),
     ...announcing('sentinel ', address),
     ...(settings.resolver ? ['sentinel resolve-hostnames yes', 'sentinel announce-hostnames yes'] : []),
-    ...[masters].flat().flatMap((master, index) => monitoring(master, settingsOfMaster(settings, index), hook)),
+    ...[masters].flat().flatMap((master, index) => monitoring(master, settingsOfMaster(settings, index))),
     ...(sentinelPassword === undefined
       ? []
       : [`requirepass ${quote(sentinelPassword)}`, `sentinel sentinel-pass ${quote(sentinelPassword)}`]),

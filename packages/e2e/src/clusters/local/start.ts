@@ -1,4 +1,3 @@
-import { existsSync } from 'node:fs'
 import { mkdtemp } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -26,7 +25,7 @@ import { freePorts } from './ports.js'
 import { buildPreload, mergeEnv } from './preload.js'
 import { Recorder } from './recorder.js'
 import { type LocalServer, ServerProcess } from './server-process.js'
-import { copyScripts, HOOK, LISTENER, SUPERVISOR, scriptsIn } from './server-scripts.js'
+import { copyScripts, LISTENER, SUPERVISOR, scriptsIn } from './server-scripts.js'
 import { hasSlowData } from './slow-data.js'
 import { SLOW_DISK } from './slow-disk.js'
 
@@ -87,11 +86,6 @@ class ClusterResources {
     if (this.network) await buildPreload(BIND_SOURCE, this.#bindSource, [cli])
   }
 
-  /** The scripts of an earlier release have no listener, and Sentinel runs their hook. */
-  get listener(): string | undefined {
-    return [join(this.scripts, LISTENER)].find(existsSync)
-  }
-
   async prepareSlowDisk(): Promise<void> {
     const library = join(this.folder, 'slow-disk.so')
     await buildPreload(SLOW_DISK, library, [this.settings.redisServer])
@@ -123,7 +117,7 @@ class ClusterResources {
       hasScripts: hooks !== undefined,
       hasSlowData: kind === 'redis' && hasSlowData(this.settings.config),
       supervisor: hooks && kind === 'redis' ? supervisor : undefined,
-      listener: kind === 'sentinel' ? this.listener : undefined,
+      listener: hooks && kind === 'sentinel' ? join(this.scripts, LISTENER) : undefined,
     })
     if (this.#isDisposed) throw new HarnessError('CLOSED', `The start was abandoned before ${name} started.`)
     this.processes.add(process)
@@ -223,7 +217,6 @@ const assemble = async (resources: ClusterResources, masterCount: number): Promi
   }
   if (settings.hasSlowDisk) await resources.prepareSlowDisk()
   if (settings.hooks) await resources.prepareHooks(settings.hooks)
-  const hook = settings.hooks && !resources.listener ? join(resources.scripts, HOOK) : undefined
   const { certificates } = resources
   const launchNode = (index: number, master?: Address): Promise<ServerProcess> =>
     resources.launch('redis', index, (address) => dataConfig(address, master, settings, certificates))
@@ -239,10 +232,10 @@ const assemble = async (resources: ClusterResources, masterCount: number): Promi
     Promise.all(masters.map(addReplicas)),
     Promise.all(
       indexes(settings.sentinels).map(async (index) => {
-        const configure = (address: Listening) => sentinelConfig(address, masters, settings, certificates, hook)
+        const configure = (address: Listening) => sentinelConfig(address, masters, settings, certificates)
         const sentinel = await resources.launch('sentinel', index, configure)
         await recorder.attach(sentinel)
-        if (resources.listener) await waitForListener(sentinel, settings.startTimeoutMs)
+        if (settings.hooks) await waitForListener(sentinel, settings.startTimeoutMs)
         return sentinel
       }),
     ),

@@ -3,7 +3,6 @@ import { once } from 'node:events'
 import { fileURLToPath } from 'node:url'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { until } from '../../../src/base/wait.js'
-import { placed } from '../../../src/clients/placed.js'
 import { requireAddress } from '../../../src/clusters/local/network/addresses.js'
 import {
   type ClientAdapter,
@@ -55,9 +54,9 @@ describe('a cluster on a network that can be cut', () => {
         place: cluster.dialled(place, cluster.master),
         sources: await sourcesOf(cluster, cluster.master),
       }
-      const client = placed(adapter, place).open({ env: place.env, key: adapter.name })
-      await client.ready()
-      await client.write('an id')
+      const client = place.run(() => adapter.open({ env: place.env, key: adapter.name }))
+      await place.run(() => client.ready())
+      await place.run(() => client.write('an id'))
       const sources = await sourcesOf(cluster, cluster.master)
       expect(cluster.dialled(place, cluster.master)).toBeGreaterThan(before.place)
       expect(sources.filter((source) => source === '127.0.0.1')).toEqual(
@@ -133,8 +132,8 @@ describe('a cluster on a network that can be cut', () => {
   test('speaks TLS through the network as well', async () => {
     await using secure = await startLocal({ network: 'proxied', tls: true, replicas: 1, sentinels: 1, quorum: 1 })
     const there = await secure.place('A')
-    const client = placed(switchmaster, there).open({ env: there.env, key: 'ids' })
-    await client.ready()
+    const client = there.run(() => switchmaster.open({ env: there.env, key: 'ids' }))
+    await there.run(() => client.ready())
     expect(await client.write('an id')).toBe(`${secure.master.host}:${secure.master.port}`)
     await client.close()
   })

@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest'
-import { placed } from '../../../src/clients/placed.js'
 import { switchesOf } from '../../../src/clusters/master.js'
 import { isPromotion, readFinalState, startLocal, startWriters, switchmaster } from '../../../src/index.js'
 
@@ -10,7 +9,7 @@ const FAILOVER_MS = 2 * downAfterMs + 2_500
 test('a master that is cut off with its clients goes on, the others promote another, and in the end there is one', async () => {
   await using cluster = await startLocal({ downAfterMs, network: 'proxied' })
   const [here, there] = [await cluster.place('A'), await cluster.place('B')]
-  const clients = [here, there].map((place) => placed(switchmaster, place).open({ env: place.env, key: 'ids' }))
+  const clients = [here, there].map((place) => place.run(() => switchmaster.open({ env: place.env, key: 'ids' })))
   await Promise.all(clients.map((client) => client.ready()))
   const [minority, majority] = clients.map((client, side) =>
     startWriters({ write: (id) => client.write(`${side}-${id}`), count: 2 }),
