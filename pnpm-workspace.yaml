@@ -42,6 +42,7 @@ catalog:
   pure-rand: 8.4.2
   redis: 6.4.0
   standard-as-callback: 2.1.0
+  valibot: 1.6.0
   vitest: 5.1.2
   yaml: 2.9.1
   yarn: 1.22.22

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import { including, readJson } from '../base/schema.js'
+import { readJson } from '../base/json-file.js'
 import { judgeFolder } from '../checks/mixed/judge.js'
 import { describeRun } from '../reports/scenario-verdict.js'
 import { describeFigures, describeNotes } from '../reports/schedule-verdict.js'
@@ -30,7 +30,7 @@ const readOptions = (args: readonly string[]): JudgeOptions | undefined => {
 const isRun = async (folder: string): Promise<boolean> => {
   const file = join(folder, 'run.json')
   if (!existsSync(file)) throw new Error(`${folder} is not a run or schedule folder: it has no run.json.`)
-  return 'scenario' in (await readJson<object>(file, including({})))
+  return 'scenario' in (await readJson<object>(file))
 }
 
 const judgeSchedule = async (folder: string): Promise<readonly string[]> => {

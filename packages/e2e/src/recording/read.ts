@@ -1,6 +1,6 @@
 import { join } from 'node:path'
-import { readJsonLines } from '../base/json-lines.js'
-import { arrayOf, including, oneOf, optional, readJson, string } from '../base/schema.js'
+import * as v from 'valibot'
+import { readJson, readJsonLines } from '../base/json-file.js'
 import type { Call, EvidenceLine, FinalContents, HistoryLine, Run, Settlement } from './format.js'
 import { ALL_CLASSES } from './format.js'
 import { CLIENT, CLUSTER } from './schemas.js'
@@ -25,15 +25,15 @@ export const isAcknowledged = (call: Call): call is Acknowledged => call.settled
 /** A rule: what is wrong with a schedule, one line each, and nothing where it has been kept. */
 export type Rule = (recording: Recording) => readonly string[]
 
-const SERVERS = arrayOf(including({ name: string }))
-const RUN = including({
-  class: oneOf(...ALL_CLASSES),
+const SERVERS = v.array(v.object({ name: v.string() }))
+const RUN = v.object({
+  class: v.picklist(ALL_CLASSES),
   client: CLIENT,
-  cluster: optional(CLUSTER),
+  cluster: v.nullish(CLUSTER),
   nodes: SERVERS,
   sentinels: SERVERS,
 })
-const FINAL = including({ master: string, contents: including({}) })
+const FINAL = v.object({ master: v.string(), contents: v.object({}) })
 
 const readProcess = async (historyFile: string, finalFile: string): Promise<Omit<Recording, 'run' | 'evidence'>> => {
   const history = await readJsonLines<HistoryLine>(historyFile)

@@ -1,6 +1,6 @@
 import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
-import { validate } from '../../base/schema.js'
+import { refuseProblems } from '../../base/json-file.js'
 import type { ScheduleVerdict } from '../../checks/mixed/verdict.js'
 import { findSimulatedServer } from '../../clusters/simulated/simulator.js'
 import { DEFAULT_CLIENT } from '../../recording/client-options.js'
@@ -36,7 +36,7 @@ const plansOf = async ({ choice, simulation }: ExploreOptions): Promise<readonly
     })
   }
   const plan = await readPlan(choice.file)
-  if (simulation) validate(plan, () => beyondSimulation(plan), choice.file)
+  if (simulation) refuseProblems(beyondSimulation(plan), choice.file)
   return Array.from({ length: choice.times }, (_, index) => [`seed-${plan.seed}-${index + 1}`, plan])
 }
 

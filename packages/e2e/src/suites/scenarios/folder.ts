@@ -1,20 +1,9 @@
 import { existsSync } from 'node:fs'
 import { mkdir, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import * as v from 'valibot'
 import { HarnessError } from '../../base/errors.js'
-import { readJsonLines } from '../../base/json-lines.js'
-import {
-  arrayOf,
-  boolean,
-  exactly,
-  including,
-  number,
-  oneOf,
-  optional,
-  readJson,
-  type Schema,
-  string,
-} from '../../base/schema.js'
+import { exactly, readJson, readJsonLines } from '../../base/json-file.js'
 import { judgeRun } from '../../checks/scenario/judge-run.js'
 import type {
   ScenarioHistoryLine,
@@ -28,7 +17,7 @@ import { writeReport } from '../../reports/html/run-page.js'
 import type { FinalState } from '../../workloads/writers/final-state.js'
 import type { History } from '../../workloads/writers/history.js'
 
-const limit = optional(number)
+const limit = v.nullish(v.number())
 
 /** Users edit these to judge a run again by other limits. A misspelt limit would not be checked. */
 const EXPECTED = exactly<Expectations>({
@@ -38,8 +27,8 @@ const EXPECTED = exactly<Expectations>({
   maxStaleAckMs: limit,
   maxUncertain: limit,
   switches: limit,
-  promoted: optional(string),
-  executedOnce: optional(boolean),
+  promoted: v.nullish(v.string()),
+  executedOnce: v.nullish(v.boolean()),
   maxStaleReads: limit,
   maxDeafMs: limit,
   maxIdleMs: limit,
@@ -49,27 +38,27 @@ const EXPECTED = exactly<Expectations>({
   minAcknowledgedBefore: limit,
 })
 
-const SERVERS = arrayOf(including({ name: string }))
+const SERVERS = v.array(v.object({ name: v.string() }))
 
 /** The `run.json` of a scenario. */
-export const RUN: Schema = including({
-  scenario: string,
-  title: string,
-  driver: oneOf('local', 'kind'),
-  client: string,
-  date: string,
+export const RUN: v.GenericSchema = v.object({
+  scenario: v.string(),
+  title: v.string(),
+  driver: v.picklist(['local', 'kind']),
+  client: v.string(),
+  date: v.string(),
   nodes: SERVERS,
   sentinels: SERVERS,
   expected: EXPECTED,
-  startedAt: number,
-  stoppedAt: number,
+  startedAt: v.number(),
+  stoppedAt: v.number(),
 })
 
 /** A line of its `history.jsonl`. */
-const HISTORY_LINE: Schema = including({ kind: oneOf('write', 'read', 'message', 'job', 'state') })
+const HISTORY_LINE: v.GenericSchema = v.object({ kind: v.picklist(['write', 'read', 'message', 'job', 'state']) })
 
 /** Its `final.json`. */
-const FINAL: Schema = including({ master: string, survivors: arrayOf(string), byNode: including({}) })
+const FINAL: v.GenericSchema = v.object({ master: v.string(), survivors: v.array(v.string()), byNode: v.object({}) })
 
 const writeJson = (folder: string, name: string, content: unknown): Promise<void> =>
   writeFile(join(folder, name), `${JSON.stringify(content, null, 2)}\n`)

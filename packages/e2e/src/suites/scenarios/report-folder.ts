@@ -1,8 +1,9 @@
 import { existsSync } from 'node:fs'
 import { readdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import * as v from 'valibot'
 import { messageOf } from '../../base/errors.js'
-import { including, readJson, validate } from '../../base/schema.js'
+import { readJson, validate } from '../../base/json-file.js'
 import type { ScenarioRun, ScenarioVerdict } from '../../checks/scenario/record.js'
 import { type Comparison, compare, type JudgedRun } from '../../reports/comparison.js'
 import { indexPage } from '../../reports/html/index-page.js'
@@ -15,9 +16,9 @@ const readJudged = async (report: string, folder: string): Promise<JudgedRun | u
   // Another folder, or a run that was broken off.
   if (!existsSync(runFile) || !existsSync(verdictFile)) return undefined
   try {
-    const run = await readJson<object>(runFile, including({}))
+    const run = await readJson<object>(runFile)
     if (!('scenario' in run)) return undefined
-    const verdict = await readJson<ScenarioVerdict>(verdictFile, including({ figures: including({}) }))
+    const verdict = await readJson<ScenarioVerdict>(verdictFile, v.object({ figures: v.object({}) }))
     return { folder, run: validate<ScenarioRun>(run, RUN, runFile), verdict }
   } catch (error) {
     // One damaged folder must not cost the comparison of all others.

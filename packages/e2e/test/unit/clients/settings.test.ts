@@ -36,10 +36,10 @@ test('a user whose password is in a file is read as it is now', async () => {
   await writeFile(file, 'secret')
   const env = { REDIS_SENTINELS: 'a:1', REDIS_USERNAME: 'app', REDIS_PASSWORD_FILE: file }
   expect(settingsFrom(env)).toMatchObject({ username: 'app', password: 'secret' })
-  for (const encoding of ['utf8', 'utf16le'] as const) {
-    await writeFile(file, '\uFEFFnewer\r\n', encoding)
-    expect(settingsFrom(env).password).toBe('newer')
-  }
+  await writeFile(file, '\uFEFFnewer\r\n')
+  expect(settingsFrom(env).password).toBe('newer')
+  await writeFile(file, '\uFEFFnewer\r\n', 'utf16le')
+  expect(() => settingsFrom(env)).toThrow(`${file} is not UTF-8 text: save it as UTF-8.`)
   await rm(file)
 })
 

@@ -1,19 +1,5 @@
-import {
-  arrayOf,
-  boolean,
-  byKind,
-  exactly,
-  type Fields,
-  including,
-  integer,
-  matching,
-  oneOf,
-  optional,
-  type Schema,
-  string,
-  validate,
-} from '../../../base/schema.js'
-import { parseJson, readText } from '../../../base/text-file.js'
+import * as v from 'valibot'
+import { exactly, type Fields, integer, readJson, refuseProblems, validate } from '../../../base/json-file.js'
 import { WORKER_NAMES } from '../../../base/worker-names.js'
 import { ACTIVITIES } from '../../../clusters/activity.js'
 import {
@@ -42,29 +28,25 @@ const MAX_VISITS = 15
 /** The databases share their channels, and a pool has no method but `close()` to stop it. */
 const VISITING_WORKERS = WORKER_NAMES.filter((name) => name !== 'messages' && name !== 'watch')
 
-const milliseconds = (max: number): Schema =>
-  matching(
-    `a number of milliseconds from 0 to ${max}`,
-    (value) => typeof value === 'number' && value >= 0 && value <= max,
-  )
+const milliseconds = (max: number): v.GenericSchema => v.pipe(v.number(), v.minValue(0), v.maxValue(max))
 
 const numbered = (prefix: string, length: number): string[] =>
   Array.from({ length }, (_, index) => `${prefix}-${index}`)
 
-const faultIn = (cluster: ClusterSettings): Schema => {
+const faultIn = (cluster: ClusterSettings): v.GenericSchema => {
   const replicas = numbered('replica', cluster.replicas)
   const sentinels = numbered('sentinel', cluster.sentinels)
   const servers = ['master', 'former', 'candidate', 'leader', ...replicas, ...sentinels]
-  const sentinel = oneOf(...sentinels)
-  const target = oneOf(...servers)
-  const end = oneOf('client', ...servers)
+  const sentinel = v.picklist(sentinels)
+  const target = v.picklist(servers)
+  const end = v.picklist(['client', ...servers])
   const forMs = milliseconds(MAX_TIMER_MS)
-  const withScripts = optional(boolean)
+  const withScripts = v.nullish(v.boolean())
   const kinds: { readonly [Kind in FaultKind]: Fields<Omit<FaultOf<Kind>, 'kind'>> } = {
     failover: { by: sentinel },
-    switchover: { by: oneOf('client', 'operator') },
-    kill: { target, signal: oneOf('SIGKILL', 'SIGTERM'), backAfterMs: forMs, withScripts },
-    'kill-leader': { step: oneOf(...FAILOVER_STEPS), afterMs: forMs, backAfterMs: forMs, withScripts },
+    switchover: { by: v.picklist(['client', 'operator']) },
+    kill: { target, signal: v.picklist(['SIGKILL', 'SIGTERM']), backAfterMs: forMs, withScripts },
+    'kill-leader': { step: v.picklist(FAILOVER_STEPS), afterMs: forMs, backAfterMs: forMs, withScripts },
     'kill-scripts': { target, afterMs: forMs },
     'freeze-scripts': { target, afterMs: forMs, forMs },
     'delay-hook': { afterMs: forMs },
@@ -72,49 +54,63 @@ const faultIn = (cluster: ClusterSettings): Schema => {
     freeze: { target: end, forMs },
     'lose-machine': { target, forMs },
     block: { forMs },
-    busy: { turnsMs: arrayOf(milliseconds(LONGEST_PLAN_MS)) },
+    busy: { turnsMs: v.array(milliseconds(LONGEST_PLAN_MS)) },
     'slow-script': { forMs: milliseconds(LONGEST_PLAN_MS) },
-    batch: { writes: integer(1, LARGEST_BATCH), as: oneOf('commands', 'pipeline', 'transaction') },
-    visit: { workers: arrayOf(oneOf(...VISITING_WORKERS)), forMs, stop: oneOf(...STOPS), lagMs: milliseconds(1000) },
+    batch: { writes: integer(1, LARGEST_BATCH), as: v.picklist(['commands', 'pipeline', 'transaction']) },
+    visit: {
+      workers: v.array(v.picklist(VISITING_WORKERS)),
+      forMs,
+      stop: v.picklist(STOPS),
+      lagMs: milliseconds(1000),
+    },
     settle: {},
-    begin: { activity: oneOf(...ACTIVITIES), target: oneOf(...replicas) },
+    begin: { activity: v.picklist(ACTIVITIES), target: v.picklist(replicas) },
     cut: {
       one: end,
-      other: oneOf('client', 'everybody', 'servers', 'replicas', ...servers),
-      how: oneOf('drop', 'reset'),
+      other: v.picklist(['client', 'everybody', 'servers', 'replicas', ...servers]),
+      how: v.picklist(['drop', 'reset']),
       forMs,
     },
     delay: { one: end, other: end, ms: forMs, forMs },
     reset: { one: end, other: end },
     blackhole: { one: end, other: end, forMs },
-    set: { target, name: string, value: string, forMs },
+    set: { target, name: v.string(), value: v.string(), forMs },
     'fail-disk': { target, forMs },
     disconnect: { target },
     script: { target },
     'reset-sentinel': { sentinel },
     'forget-master': { sentinel, forMs },
-    'set-sentinels': { name: oneOf('quorum', 'down-after-milliseconds'), value: integer(1, MAX_TIMER_MS), forMs },
+    'set-sentinels': {
+      name: v.picklist(['quorum', 'down-after-milliseconds']),
+      value: integer(1, MAX_TIMER_MS),
+      forMs,
+    },
     'crash-leader': {},
-    raise: { target: oneOf(...replicas) },
+    raise: { target: v.picklist(replicas) },
     'rotate-password': {},
-    lie: { what: oneOf('another-master', 'high-epoch', 'flood'), forMs },
+    lie: { what: v.picklist(['another-master', 'high-epoch', 'flood']), forMs },
   }
-  return byKind(kinds)
+  return v.variant(
+    'kind',
+    Object.entries(kinds).map(([kind, fields]) => v.strictObject({ ...fields, kind: v.literal(kind) })),
+  )
 }
 
-const TRIGGER = optional(exactly<Trigger>({ event: oneOf(...TRIGGER_EVENTS), afterMs: milliseconds(LONGEST_PLAN_MS) }))
+const TRIGGER = v.nullish(
+  exactly<Trigger>({ event: v.picklist(TRIGGER_EVENTS), afterMs: milliseconds(LONGEST_PLAN_MS) }),
+)
 
-const planOn = (cluster: ClusterSettings): Schema =>
+const planOn = (cluster: ClusterSettings): v.GenericSchema =>
   exactly<Plan>({
     seed: integer(0, Number.MAX_SAFE_INTEGER),
-    class: oneOf(...ALL_CLASSES),
+    class: v.picklist(ALL_CLASSES),
     client: CLIENT,
-    finds: oneOf('sentinels', 'service'),
+    finds: v.picklist(['sentinels', 'service']),
     cluster: CLUSTER,
-    traffic: optional(
-      exactly<TrafficSettings>({ workers: arrayOf(oneOf(...WORKER_NAMES)), calmRestMs: milliseconds(10_000) }),
+    traffic: v.nullish(
+      exactly<TrafficSettings>({ workers: v.array(v.picklist(WORKER_NAMES)), calmRestMs: milliseconds(10_000) }),
     ),
-    steps: arrayOf(
+    steps: v.array(
       exactly<Step>({
         atMs: milliseconds(LONGEST_PLAN_MS),
         fault: faultIn(cluster),
@@ -158,15 +154,16 @@ const contradictions = ({ steps, lastsMs, client, cluster }: Plan): readonly str
 /** Returns a value as a plan, or throws `OPTIONS_INVALID` with what is wrong in it. */
 export const checkPlan = (value: unknown, where: string): Plan => {
   // The size of the cluster decides which targets exist, so it is checked first.
-  const { cluster } = validate<Pick<Plan, 'cluster'>>(value, including({ cluster: CLUSTER }), where)
+  const { cluster } = validate<Pick<Plan, 'cluster'>>(value, v.object({ cluster: CLUSTER }), where)
   const plan = validate<Plan>(value, planOn(cluster), where)
   const ofDisk = cluster.slowDisk && !cluster.persists ? ['cluster.slowDisk has no effect: set cluster.persists'] : []
   const ofData = cluster.slowData && !cluster.persists ? ['cluster.slowData needs an AOF: set cluster.persists'] : []
   const ofTraffic = plan.traffic?.workers.length === 0 ? ['traffic.workers is empty, so nothing would be checked'] : []
   const visits = plan.steps.filter(({ fault }) => fault.kind === 'visit').length
   const ofVisits = visits > MAX_VISITS ? [`steps has ${visits} visits: keep at most ${MAX_VISITS}`] : []
-  return validate<Plan>(plan, () => [...ofDisk, ...ofData, ...ofTraffic, ...ofVisits, ...contradictions(plan)], where)
+  refuseProblems([...ofDisk, ...ofData, ...ofTraffic, ...ofVisits, ...contradictions(plan)], where)
+  return plan
 }
 
 /** Reads a plan file, which a user may have edited. */
-export const readPlan = async (file: string): Promise<Plan> => checkPlan(parseJson(await readText(file), file), file)
+export const readPlan = async (file: string): Promise<Plan> => checkPlan(await readJson(file), file)

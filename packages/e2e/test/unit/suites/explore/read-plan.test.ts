@@ -36,21 +36,19 @@ test.each([drawPlan, (seed: number) => drawPlanWithHooks(30_000_000 + seed)])(
 )
 
 test.each([
-  [[], 'expected the content to be an object'],
-  [withFault({ kind: 'Kill' }), 'expected steps[0].fault.kind to be one of failover, switchover, kill'],
+  [5, 'expected the content to be Object, got 5'],
+  [withFault({ kind: 'Kill' }), 'expected steps[0].fault.kind to be ("failover" | "switchover" | "kill"'],
   [withFault({ kind: 'constructor' }), 'steps[0].fault.kind'],
-  [
-    withFault({ kind: 'script', target: 'replica-2' }),
-    'replica-1, sentinel-0, sentinel-1, sentinel-2, got "replica-2"',
-  ],
+  [withFault({ kind: 'script', target: 'replica-2' }), '"sentinel-2"), got "replica-2"'],
   [withFault({ kind: 'failover', by: 'master' }), 'steps[0].fault.by'],
-  [withFault({ kind: 'block', forMS: 1 }), 'unknown key steps[0].fault.forMS: the keys are kind, forMs'],
-  [withFault({ kind: 'block', forMs: '1s' }), 'steps[0].fault.forMs to be a number of milliseconds'],
-  [withFault({ kind: 'block', forMs: -1 }), 'got -1'],
+  [withFault({ kind: 'block', forMS: 1 }), 'unknown key steps[0].fault.forMS'],
+  [withFault({ kind: 'block', forMs: '1s' }), 'steps[0].fault.forMs to be number, got "1s"'],
+  [withFault({ kind: 'block', forMs: -1 }), 'to be >=0, got -1'],
   [withFault({ kind: 'reset', one: 'master', other: 'master' }), 'master at both ends'],
   [withFault({ kind: 'delay-hook', afterMs: 1 }), 'set cluster.hooks'],
-  [{ ...PLAN, seed: '../../x' }, 'expected seed to be an integer'],
-  [{ ...PLAN, lastsMs: undefined }, 'got nothing'],
+  [{ ...PLAN, seed: 1.5 }, 'expected seed to be an integer, got 1.5'],
+  [{ ...PLAN, client: { ...PLAN.client, durable: { replicas: 1, timeoutMs: '1s' } } }, 'client.durable.timeoutMs'],
+  [{ ...PLAN, lastsMs: undefined }, 'lastsMs is missing'],
   [{ ...PLAN, client: { ...PLAN.client, resend: 'never' } }, 'client.resend'],
   [{ ...PLAN, cluster: { ...PLAN.cluster, sentinels: 0 } }, 'cluster.sentinels'],
   [{ ...PLAN, lastsMs: 400 }, 'steps[0].atMs is after the end'],
@@ -67,10 +65,8 @@ test('a plan file may have a byte order mark, and a broken one is named', async 
     return readPlan(join(folder, 'plan.json'))
   }
   const text = `\uFEFF${JSON.stringify(PLAN)}\r\n`
-  for (const content of [text, Buffer.from(text, 'utf16le'), Buffer.from(text, 'utf16le').swap16()]) {
-    expect(await read(content)).toEqual(PLAN)
-  }
-  await expect(read(Buffer.from('{}', 'utf16le'))).rejects.toThrow('plan.json is not UTF-8 text')
+  expect(await read(text)).toEqual(PLAN)
+  await expect(read(Buffer.from(text, 'utf16le'))).rejects.toThrow('plan.json is not UTF-8 text: save it as UTF-8')
   await expect(read('{"seed": 5,}')).rejects.toThrow('plan.json is not valid JSON')
 })
 

@@ -2,6 +2,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
+import { validate } from '../../../../src/base/json-file.js'
 import { describeRun } from '../../../../src/reports/scenario-verdict.js'
 import { KIND_SCENARIOS } from '../../../../src/suites/scenarios/catalogue/kind.js'
 import { SCENARIOS } from '../../../../src/suites/scenarios/catalogue/local.js'
@@ -30,7 +31,7 @@ const folderWith = (changes: object, save: (text: string) => string | Buffer = (
 
 test.each<[string, (text: string) => string | Buffer]>([
   ['a byte order mark and CRLF', (text) => `\uFEFF${text.replaceAll('\n', '\r\n\r\n')}`],
-  ['UTF-16', (text) => Buffer.from(`\uFEFF${text}`, 'utf16le')],
+  ['half a last character', (text) => (text.endsWith('\n') ? Buffer.from(`${text}{"kind":"é`).subarray(0, -1) : text)],
   ['no final newline', (text) => text.trimEnd()],
   ['half a last line', (text) => (text.endsWith('\n') ? `${text}{"kind":` : text)],
 ])('a run folder saved with %s reads the same', async (_, save) => {
@@ -47,7 +48,7 @@ test('a misspelt limit or a damaged line is refused, not skipped', async () => {
 
 test('the limits of every scenario are valid in a run.json', () => {
   const limits = [...SCENARIOS.map(({ expected }) => expected), ...KIND_SCENARIOS.map(({ expected }) => expected(2500))]
-  for (const expected of limits) expect(RUN(JSON.parse(JSON.stringify({ ...run, expected })), '')).toEqual([])
+  for (const expected of limits) expect(() => validate(JSON.parse(JSON.stringify({ ...run, expected })), RUN, 'run.json')).not.toThrow()
 })
 
 test('text from a client stays text in the terminal, SVG, HTML and Markdown', async () => {
