@@ -43,9 +43,9 @@ it('would notice one that does', () => {
   expect(circlesIn([...imports, wrong])).toContainEqual(expect.stringContaining(`${wrong.from} > ${wrong.to}`))
 })
 
-it('has five suites, none of which imports another', () => {
+it('has four suites, none of which imports another', () => {
   expect(new Set(sources.flatMap((file) => suiteOf(file) ?? []))).toEqual(
-    new Set(['differential', 'explore', 'field', 'once', 'scenarios']),
+    new Set(['differential', 'explore', 'field', 'scenarios']),
   )
   expect(betweenSuites(imports)).toEqual([])
 })

@@ -1,20 +1,20 @@
 import { describe, expect, it } from 'vitest'
 import { FAULTS } from '../local/differential/night/faults.js'
+import { RELAY_DEFECTS } from '../local/differential/night/relay-defects.js'
 import { plantedFiles } from '../local/explore/planted/copy.js'
 import { DEFECTS } from '../local/explore/planted/defects.js'
 import { PLANNED_DEFECTS } from '../local/explore/planted/plans.js'
 import { FIELD_DEFECTS } from '../local/field/night/defects.js'
 import { SIMULATED_DEFECTS } from '../local/simulated/night/defects.js'
-import { DEFECTS as ONCE_DEFECTS } from '../local/simulated/once/night/defects.js'
 
 // The tests that plant these run only at night, so a change to the client would otherwise break them unnoticed.
 describe.each([
   ['explore/planted/defects.ts', DEFECTS],
   ['explore/planted/plans.ts', PLANNED_DEFECTS],
   ['differential/night/faults.ts', FAULTS],
+  ['differential/night/relay-defects.ts', RELAY_DEFECTS],
   ['field/night/defects.ts', FIELD_DEFECTS],
   ['simulated/night/defects.ts', SIMULATED_DEFECTS],
-  ['simulated/once/night/defects.ts', ONCE_DEFECTS],
 ])('a defect in %s finds its target', (_, defects) => {
   for (const defect of defects) {
     it(defect.name, async () => {

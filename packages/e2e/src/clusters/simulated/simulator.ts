@@ -27,8 +27,6 @@ export interface RunOptions {
   readonly seed: number
   readonly trace?: Trace | undefined
   readonly signal?: AbortSignal
-  /** Whether the program changes the client's modules, which no other run may then use. */
-  readonly patchesClient?: boolean
 }
 
 /** The main program of a run. It is given the process that it runs in. */
@@ -111,10 +109,10 @@ export class Simulator implements AsyncDisposable {
   }
 
   /** Rejects with any exception or rejection that the program does not handle. */
-  async run<T>({ seed, trace, signal, patchesClient }: RunOptions, main: Main<T>): Promise<T> {
+  async run<T>({ seed, trace, signal }: RunOptions, main: Main<T>): Promise<T> {
     const emitter: NodeJS.EventEmitter = process
     const listeners = new Set(PROCESS_EVENTS.flatMap((event) => emitter.listeners(event)))
-    const world = new World(seed, this.#launcher, trace?.add, patchesClient ? [] : this.#modules)
+    const world = new World(seed, this.#launcher, trace?.add, this.#modules)
     try {
       return await drive(new SimulatedProcess(world, ELSEWHERE, { PATH: process.env.PATH }), main, signal)
     } finally {

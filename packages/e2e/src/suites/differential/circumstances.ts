@@ -5,6 +5,7 @@ import type { LocalNode } from '../../clusters/local/server-process.js'
 import type { ClientPlace } from '../../clusters/network.js'
 import { type Arrivals, anyArrivals } from './actions/arrivals.js'
 import { anyStall, type Stall } from './actions/stall.js'
+import type { Ending } from './actions/tagged.js'
 import { isFault, type Kind } from './moments.js'
 
 /** What a simulated seed draws besides its program. Programs in real time share their servers and their process. */
@@ -25,6 +26,15 @@ export interface Circumstances {
   readonly ackLag?: { readonly replicas: number; readonly ms: number }
   readonly stall?: Stall
   readonly arrivals?: readonly Arrivals[]
+  /** The probability that the relay begins a refusal before a command. */
+  readonly refusalChance?: number
+  /** The probability that it cuts the connection at a packet or a write. */
+  readonly cutChance?: number
+  /** How late its replies reach the client. */
+  readonly relayLagMs?: number
+  /** The client's batches stop after a few replies. */
+  readonly smallBatches?: true
+  readonly ending?: Ending
 }
 
 /** Shrinking removes the circumstance. */
@@ -44,22 +54,30 @@ const anyAckLag = fc.record(
   { noNullPrototype: true },
 )
 
+const ofRelay = [
+  sometimes(90, 'refusalChance', fc.constantFrom(0.01, 0.03, 0.06)),
+  sometimes(65, 'cutChance', fc.constantFrom(0.02, 0.06)),
+  sometimes(50, 'relayLagMs', fc.constantFrom(3, 8)),
+  sometimes(50, 'smallBatches', fc.constant(true)),
+  sometimes(65, 'ending', fc.constantFrom('quit', 'disconnect', 'leak check')),
+]
+
+const ofCluster = (kind: Kind): readonly fc.Arbitrary<Circumstances>[] => [
+  sometimes(50, 'refusesStaleReads', fc.constant(true)),
+  sometimes(40, 'needsReplica', fc.constant(true)),
+  sometimes(isFault(kind) ? 0 : 35, 'enableOfflineQueue', fc.constant(false)),
+  // Only switchover() stops the old master, so only there may the news come late.
+  sometimes(kind === 'switchover' ? 60 : 0, 'sentinelLagMs', fc.constantFrom(10, 40, 150, 150)),
+  // A fault controls the network itself.
+  sometimes(isFault(kind) ? 0 : 50, 'ackLag', anyAckLag),
+  sometimes(isFault(kind) ? 0 : 25, 'replyLagMs', fc.constantFrom(20, 150, 150)),
+  sometimes(40, 'stall', anyStall),
+  sometimes(85, 'arrivals', fc.array(anyArrivals, { minLength: 1, maxLength: 4 })),
+  sometimes(isFault(kind) ? 0 : 30, 'replicaReplyLagMs', fc.constantFrom(20, 80)),
+]
+
 export const anyCircumstances = (kind: Kind): fc.Arbitrary<Circumstances> =>
-  fc
-    .tuple(
-      sometimes(50, 'refusesStaleReads', fc.constant(true)),
-      sometimes(40, 'needsReplica', fc.constant(true)),
-      sometimes(isFault(kind) ? 0 : 35, 'enableOfflineQueue', fc.constant(false)),
-      // Only switchover() stops the old master, so only there may the news come late.
-      sometimes(kind === 'switchover' ? 60 : 0, 'sentinelLagMs', fc.constantFrom(10, 40, 150, 150)),
-      // A fault controls the network itself.
-      sometimes(isFault(kind) ? 0 : 50, 'ackLag', anyAckLag),
-      sometimes(isFault(kind) ? 0 : 25, 'replyLagMs', fc.constantFrom(20, 150, 150)),
-      sometimes(40, 'stall', anyStall),
-      sometimes(85, 'arrivals', fc.array(anyArrivals, { minLength: 1, maxLength: 4 })),
-      sometimes(isFault(kind) ? 0 : 30, 'replicaReplyLagMs', fc.constantFrom(20, 80)),
-    )
-    .map((parts) => Object.assign({}, ...parts))
+  fc.tuple(...(kind === 'relay' ? ofRelay : ofCluster(kind))).map((parts) => Object.assign({}, ...parts))
 
 /**
  * Without exactly-once writes, a reply that is read over 40 ms after the sentinels' choice may count as lost. Only a switchover
@@ -72,7 +90,12 @@ export const withoutLateReplies = (drawn: Circumstances, kind: Kind): Circumstan
   return { ...others, ...(stall && !isEarly && { stall }), ...(replyLagMs && { replyLagMs: Math.min(replyLagMs, 20) }) }
 }
 
-export const configOf = ({ refusesStaleReads, needsReplica }: Circumstances): Readonly<Record<string, string>> => ({
+export const configOf = ({
+  refusesStaleReads,
+  needsReplica,
+  refusalChance,
+}: Circumstances): Readonly<Record<string, string>> => ({
+  ...(refusalChance && { 'enable-debug-command': 'yes', 'busy-reply-threshold': '1' }),
   ...(refusesStaleReads && { 'replica-serve-stale-data': 'no' }),
   ...(needsReplica && { 'min-replicas-to-write': '1' }),
 })

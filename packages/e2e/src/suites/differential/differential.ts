@@ -39,7 +39,7 @@ export const differential = async (options: DifferentialOptions, signal: AbortSi
   }))
   const catches = new Map<FaultKind, Caught>()
   let switches = 0
-  for (const kind of ['switchover', 'failover', ...FAULT_KINDS] as const) {
+  for (const kind of ['switchover', 'failover', ...FAULT_KINDS, 'relay'] as const) {
     const waiting = draws.filter(({ drawn }) => drawn.kind === kind)
     while (waiting.length > 0) {
       signal.throwIfAborted()

@@ -9,6 +9,7 @@ import { CONNECTION_ACTIONS, collectMessages } from './actions/connection.js'
 import { awaitAbandoned, BATCH_ACTIONS, FAULT_ACTIONS, loseScripts, REAL_TIME_ACTIONS } from './actions/fault.js'
 import { MIXED_ACTIONS } from './actions/mixed.js'
 import { addStall } from './actions/stall.js'
+import { addEnding, loadScripts, TAGGED_ACTIONS } from './actions/tagged.js'
 import { anyCircumstances, type Circumstances, withoutLateReplies } from './circumstances.js'
 import { FAULT_KINDS, isFault, type Kind, MOMENTS } from './moments.js'
 import { Program } from './program.js'
@@ -17,12 +18,12 @@ import type { ProgramOptions } from './side.js'
 type Commands = Iterable<fc.Command<Program, undefined>>
 
 /** Optional features of the client that a run turns on for all its programs, or combines at random. */
-export const MODES = ['default', 'durable', 'cache', 'faults', 'combined', 'combined-faults'] as const
+export const MODES = ['default', 'durable', 'cache', 'faults', 'combined', 'combined-faults', 'relay'] as const
 
 export type Mode = (typeof MODES)[number]
 
 /** Whether a mode has faults in place of the planned failover. */
-export const hasFaults = (mode: Mode): boolean => mode === 'faults' || mode === 'combined-faults'
+export const hasFaults = (mode: Mode): boolean => mode === 'faults' || mode === 'combined-faults' || mode === 'relay'
 
 /** What a seed has drawn. fast-check keeps what it needs for shrinking beside each value. */
 export interface Draw {
@@ -90,10 +91,18 @@ const anyWriteOption: Features = fc.constantFrom(
 const anyCache: Features = fc.constantFrom({}, CACHE)
 const anyTimeout: Features = fc.constantFrom({}, { commandTimeout: 300_000 })
 
+/** The mode `relay` varies only what decides how a write is sent and given up. */
+const RELAY_FEATURES: readonly Features[] = [
+  fc.record({ protocol: OPTIONS.protocol, lazyConnect: OPTIONS.lazyConnect }),
+  fc.constantFrom({ resend: 'once' }, { resend: 'once' }, { durable: true }, { durable: { timeoutMs: 150 } }),
+  fc.constantFrom({}, {}, {}, {}, {}, {}, { commandTimeout: 20 }, { commandTimeout: 100 }),
+]
+
 const combining = (base: fc.Arbitrary<ProgramOptions>, ...features: Features[]): fc.Arbitrary<ProgramOptions> =>
   fc.tuple(base, ...features).map((parts) => Object.assign({}, ...parts))
 
 export const anyOptions = (mode: Mode): fc.Arbitrary<ProgramOptions> => {
+  if (mode === 'relay') return combining(fc.constant(DEFAULTS), ...RELAY_FEATURES)
   if (mode === 'faults') return fc.record(FAULT_OPTIONS)
   if (mode === 'combined-faults') return combining(fc.record(FAULT_OPTIONS), anyCache, anyTimeout)
   if (mode !== 'combined') return fc.record(OPTIONS)
@@ -105,7 +114,7 @@ const ACTIONS = [...CLIENT_ACTIONS, ...CONNECTION_ACTIONS, { arbitrary: closing,
 /** Each of these actions has many steps and awaits them, so at their full weight little else would meet the switch. */
 const FEW_CACHE_ACTIONS = CACHE_ACTIONS.map((each) => ({ ...each, weight: 3 }))
 
-const FURTHER_ACTIONS: Readonly<Record<Mode, readonly fc.WeightedArbitrary<Action>[]>> = {
+const FURTHER_ACTIONS: Readonly<Record<Exclude<Mode, 'relay'>, readonly fc.WeightedArbitrary<Action>[]>> = {
   default: [],
   durable: [],
   cache: CACHE_ACTIONS,
@@ -116,6 +125,7 @@ const FURTHER_ACTIONS: Readonly<Record<Mode, readonly fc.WeightedArbitrary<Actio
 
 /** One kind of action can hide the faults of another, so most simulated programs have only a few kinds. */
 const actionsOf = (seed: number, mode: Mode, isSimulated: boolean): readonly fc.WeightedArbitrary<Action>[] => {
+  if (mode === 'relay') return TAGGED_ACTIONS
   const all = [...ACTIONS, ...FURTHER_ACTIONS[mode]]
   if (!isSimulated) return all
   const possible = all.filter((each) => !REAL_TIME_ACTIONS.includes(each))
@@ -139,6 +149,7 @@ export const generate = <T>(arbitrary: fc.Arbitrary<T>, seed: number): fc.Value<
 
 /** What a seed runs through. Every third planned failover is `SENTINEL FAILOVER`, and the faults take turns. */
 export const kindOf = (seed: number, mode: Mode): Kind => {
+  if (mode === 'relay') return mode
   if (hasFaults(mode)) return FAULT_KINDS[seed % FAULT_KINDS.length] as Kind
   return seed % 3 === 0 ? 'failover' : 'switchover'
 }
@@ -163,7 +174,7 @@ const momentOf = (wrapper: fc.Command<Program, undefined>): number =>
 
 /** The options of a mode. With `durable`, the drawn retry policy has no use, so it chooses the number of replicas. */
 const optionsOf = (mode: Mode, { resend, protocol }: ProgramOptions): Partial<ProgramOptions> => {
-  if (mode === 'default') return {}
+  if (mode === 'default' || mode === 'relay') return {}
   const mapping = protocol === 2 ? ({ replyMapping: 'legacy' } as const) : {}
   if (hasFaults(mode)) return { durable: true, ...mapping }
   if (mode === 'combined') return mapping
@@ -191,8 +202,10 @@ export const compile = (drawn: Draw, namespace: string, version: number): Progra
   if (stall) addStall(program, stall)
   const collecting = arrivals.map((each) => addArrivals(program, each))
   if (kind === 'flush') loseScripts(program)
+  if (kind === 'relay') loadScripts(program)
   const inOrder = [...commands.value_].sort((one, other) => momentOf(one) - momentOf(other))
   fc.modelRun(() => ({ model: program, real: undefined }), inOrder)
+  if (kind === 'relay') addEnding(program, circumstances?.ending)
   program.advanceTo('healthy')
   for (const step of collecting) program.add(step)
   collectMessages(program)

@@ -6,7 +6,7 @@ import type { LocalCluster } from '../../clusters/local/cluster.js'
 import type { ClientPlace, Endpoints } from '../../clusters/network.js'
 import { waitUntilInSync } from '../../faults/recovery.js'
 import type { FaultKind, Moment, Progress } from './moments.js'
-import { PATIENCE_MS, type Subject } from './side.js'
+import { PATIENCE_MS, type Relay, type Subject } from './side.js'
 
 /** What a fault is injected into. All clients under test are at `place`. */
 export interface RoundContext {
@@ -15,6 +15,7 @@ export interface RoundContext {
   readonly subjects: readonly Subject[]
   readonly progress: Progress
   readonly signal: AbortSignal
+  readonly relay?: Relay | undefined
 }
 
 /** What a fault has caught, as the harness sees it. */
@@ -208,6 +209,12 @@ const refuse: Inject = async (context, caught) => {
   caught.refused += (await refusals()) - before
 }
 
+/** The relay has injected its faults since the program began. What a lost connection has sent can still arrive. */
+const stopRelay: Inject = async ({ relay }, caught) => {
+  Object.assign(caught, await relay?.stop())
+  await sleep(LATE_MS)
+}
+
 interface Fault {
   /** Completes "seed 1 differs through ...". */
   readonly title: string
@@ -251,6 +258,7 @@ export const FAULTS: Readonly<Record<FaultKind, Fault>> = {
   flush: { title: 'SCRIPT FLUSH and cuts that lose replies', inject: cut, proof: 'unanswered' },
   delay: { title: 'requests that arrive after their retry', inject: delay, proof: 'late' },
   refusal: { title: 'refused writes', inject: refuse, keepsConnections: true, proof: 'refused' },
+  relay: { title: 'refusals and cuts between any two commands', inject: stopRelay, proof: 'refused' },
 }
 
 /** The totals of several faults. */

@@ -15,7 +15,8 @@ export const FAULT_KINDS = [
   'split',
 ] as const
 
-export type FaultKind = (typeof FAULT_KINDS)[number]
+/** The mode `relay` has a fault of its own. */
+export type FaultKind = (typeof FAULT_KINDS)[number] | 'relay'
 
 /** What a program runs through. */
 export type Kind = SwitchKind | FaultKind

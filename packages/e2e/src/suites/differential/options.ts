@@ -27,6 +27,7 @@ const COMMAND_LINE = commandLine<Values>('npm run differential --', (command) =>
       new Option(
         '--mode <name>',
         'the client option to turn on, or a random combination; faults is durable: true through crashes and cuts; ' +
+          'relay is exactly-once writes with a refusal or cut between any two commands; ' +
           'harm is the client in services that stall, with a healthy master',
       )
         .choices([...MODES, 'harm'])
@@ -65,6 +66,8 @@ const conflictIn = (values: Values, seeds: readonly number[]): string | undefine
   if (control && mode !== 'harm') return '--control needs --mode harm.'
   if (hooks && mode === 'harm')
     return '--hooks cannot be used with --mode harm, whose layouts define their own servers.'
+  if (!simulate && mode === 'relay') return '--mode relay needs --simulate.'
+  if (hooks && mode === 'relay') return '--hooks cannot be used with --mode relay, which has no failover.'
   if (!simulate) return trace || path !== undefined ? `--${trace ? 'trace' : 'path'} needs --simulate.` : undefined
   if (mode === 'harm') return '--simulate cannot be used with --mode harm, whose programs need real processes.'
   if (jobs !== undefined) return '--jobs cannot be used with --simulate, where each program has its own servers.'

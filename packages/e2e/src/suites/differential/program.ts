@@ -3,7 +3,7 @@ import { type FaultKind, MOMENTS, type Moment } from './moments.js'
 import type { Mishaps, Opening, ProgramOptions, Side } from './side.js'
 
 /** The differences that Redis makes unavoidable. The README of this folder lists them. */
-export type Signal = 'watch' | 'publish' | 'stale' | 'message' | 'reply' | 'gave up' | 'addition'
+export type Signal = 'watch' | 'publish' | 'stale' | 'message' | 'reply' | 'gave up' | 'addition' | 'failure'
 
 /** The number of databases of each server. Programs share the first three. */
 export const DATABASE_COUNT = 256
@@ -34,6 +34,8 @@ export interface Trace {
   readonly hasPublisherMoved: boolean
   /** The program's keys at its end, by database and name. */
   readonly data: Readonly<Record<string, unknown>>
+  /** In the mode `relay`, the tags of the writes that have run. */
+  readonly executed?: readonly number[] | undefined
 }
 
 /** A documented difference. */

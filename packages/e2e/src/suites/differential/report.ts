@@ -43,7 +43,7 @@ export const describeCoverage = (verdicts: readonly ProgramVerdict[]): string =>
   const signals = verdicts.flatMap((verdict) => verdict.signals)
   const count = (signal: Signal): number => signals.filter((each) => each === signal).length
   const isPlanned = verdicts.every(({ program }) => !program.fault)
-  const ofFaults = `, ${count('message')} subscribers with missed or repeated messages, ${count('reply')} lost replies, ${count('addition')} reads that saw later additions, ${count('gave up')} timeouts and aborts`
+  const ofFaults = `, ${count('message')} subscribers with missed or repeated messages, ${count('reply')} lost replies, ${count('addition')} reads that saw later additions, ${count('gave up')} timeouts and aborts, ${count('failure')} other failures with a true outcome`
   return [
     `${verdicts.filter(hasMetSwitch).length} of ${verdicts.length} programs ran during a ${isPlanned ? 'switch' : 'fault'}: ${held} commands held, ${refused} refused, ${resent} resent.`,
     `Documented signals: ${count('watch')} for WATCH, ${count('publish')} for PUBLISH, ${count('stale')} stale reads${isPlanned ? '' : ofFaults}.`,

@@ -15,7 +15,7 @@ import { type FaultKind, isFault, type Kind, type Moment, Progress, type SwitchK
 import type { SwitchOver } from './operator.js'
 import type { Program, Signal, Trace } from './program.js'
 import { prepare, withData } from './servers.js'
-import { type Encounters, patience, Reference, type Side, Subject } from './side.js'
+import { type Encounters, patience, Reference, type Relay, type Side, Subject } from './side.js'
 
 /** What one program came to. */
 export interface ProgramVerdict {
@@ -59,6 +59,8 @@ export interface ComparisonParts extends Pick<Runner, 'compile'> {
   readonly clientOptions?: Pick<Options, 'timing'>
   /** Runs each step of the client under test. */
   readonly perform?: Perform
+  /** The relay through which that client reaches its master. */
+  readonly relay?: Relay | undefined
 }
 
 const FAILOVER_EVENTS: Readonly<Record<string, Moment>> = {
@@ -94,18 +96,18 @@ export class Comparison {
 
   /** Runs programs concurrently through one switch or fault, then on the reference, and compares each with itself. */
   async run(kind: Kind, draws: readonly Draw[]): Promise<Round> {
-    const { cluster, version, compile, clientOptions, perform } = this.#parts
+    const { cluster, version, compile, clientOptions, perform, relay } = this.#parts
     const [place, aside] = isFault(kind)
       ? [await cluster.place('clients'), await cluster.place('bystanders')]
       : [this.#parts.place]
-    const address = { ...this.#address, ...clientOptions }
+    const address = { ...this.#address, ...clientOptions, ...relay?.clientOptions }
     const progress = new Progress()
     const runs = draws.map((drawn) => {
       const program = compile(drawn)
       const subject = new Subject(
         program.options,
         program.namespace,
-        { cluster, progress, aside, isFaulty: isFault(kind) },
+        { cluster, progress, aside, relay, isFaulty: isFault(kind) },
         address,
       )
       return { drawn, program, subject }
@@ -122,7 +124,9 @@ export class Comparison {
       let caught: Caught | undefined
       if (isFault(kind)) caught = await this.#inject(kind, place as ClientPlace, subjects, progress)
       else await this.#replaceMaster(kind, progress)
-      const traces = await withData(cluster, programs, await executing)
+      const finished = (await executing).map((trace) => ({ ...trace, executed: relay?.executed }))
+      const traces = await withData(cluster, programs, finished)
+      if (relay) await relay.finish()
 
       const drops = subjects.map((subject) => unexplainedDrops(subject.drops, kind, cluster.master.port))
 
@@ -140,7 +144,7 @@ export class Comparison {
         const accepted = judged.filter(({ signal }) => signal)
         const difference = firstDifference(
           program,
-          { trace, errorEvents: subject.errors, drops: drops[index] ?? [] },
+          { trace, errorEvents: subject.errors, drops: drops[index] ?? [], violations: relay?.violations ?? [] },
           { ...wanted, trace: accepting(wanted.trace, accepted) },
         )
         const signals = [
@@ -189,8 +193,8 @@ export class Comparison {
   ): Promise<Caught> {
     const stop = this.#follow(progress)
     try {
-      const { cluster, signal } = this.#parts
-      const caught = await inject(kind, { cluster, place, subjects, progress, signal })
+      const { cluster, signal, relay } = this.#parts
+      const caught = await inject(kind, { cluster, place, subjects, progress, signal, relay })
       progress.reach('healthy')
       return caught
     } finally {

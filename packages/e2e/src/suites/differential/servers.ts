@@ -15,6 +15,7 @@ export const clusterOptions = (mode: Mode, hooks: boolean, config: LocalOptions[
   config: { 'repl-backlog-size': '32mb', databases: String(DATABASE_COUNT), ...config },
   hooks,
   ...(hasFaults(mode) && { network: 'proxied', failoverTimeoutMs: 3000 }),
+  ...(mode === 'relay' && { replicas: 1, sentinels: 1 }),
 })
 
 export const REFERENCE_OPTIONS: LocalOptions = { ...clusterOptions('default', false), replicas: 0, sentinels: 1 }

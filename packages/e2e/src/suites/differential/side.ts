@@ -21,7 +21,7 @@ export interface ProgramOptions {
   readonly enableOfflineQueue: boolean
   readonly readFrom: ReadFrom
   readonly resend?: 'safe' | 'all' | 'none' | 'once'
-  /** It is so long that it never fires. */
+  /** Except in the mode `relay`, it is so long that it never fires. */
   readonly commandTimeout?: number
   readonly stringNumbers?: boolean
   readonly replyMapping?: 'legacy' | 'resp3'
@@ -49,6 +49,21 @@ export interface Mishaps {
   readonly refusals: number
 }
 
+/** What the runner and the steps see of the relay between the client and its master. */
+export interface Relay {
+  readonly clientOptions: Pick<Options, 'natMap' | 'retryStrategy'>
+  /** The tags of the writes that the replica has, in their order. */
+  readonly executed: readonly number[]
+  /** What the client has done wrong, although its replies may not show it. */
+  readonly violations: string[]
+  /** Ends the faults, and resolves with what they have caught. */
+  stop(): Promise<{ readonly inFlight: number; readonly refused: number }>
+  /** Resolves when `executed` is complete, and checks its order. */
+  finish(): Promise<void>
+  /** Checks that the entries which the client has delivered by now are unreachable after `meanwhile`. */
+  expectFreed(meanwhile: Promise<void>): Promise<void>
+}
+
 /** The servers of one side, and the progress of what happens to them. */
 export interface SideContext {
   /** A program in a process of its own has no access to the servers. */
@@ -58,6 +73,7 @@ export interface SideContext {
   readonly isFaulty?: boolean
   /** Where the clients connect from that faults must not reach. */
   readonly aside?: ClientPlace | undefined
+  readonly relay?: Relay | undefined
 }
 
 /** The codes of the `error` events by which a client reports that a connection has failed. */
@@ -126,7 +142,7 @@ export abstract class Side {
     this.opened(name, redis)
     redis.on('error', (error: NodeJS.ErrnoException) => {
       // A `commandTimeout` also applies to the handshake of a new connection.
-      const isHasty = opening.commandTimeout !== undefined && isReplyTimeout(error)
+      const isHasty = (opening.commandTimeout !== undefined || this.context.relay) && isReplyTimeout(error)
       const isFailure = this.context.isFaulty && (isHasty || CONNECTION_FAILURES.includes(error.code ?? ''))
       if (!isFailure) this.errors.push(`${name}: ${error.message}`)
     })
@@ -167,6 +183,12 @@ export abstract class Side {
     const isBlocked = async (): Promise<true | undefined> =>
       line.test(String(await cluster.command(cluster.master, 'CLIENT', 'LIST'))) || undefined
     await until(isBlocked, { timeoutMs: PATIENCE_MS, everyMs: 20, what: 'the consumer to block' })
+  }
+
+  /** Runs a command on the master as another client, as soon as the master accepts it. */
+  async onMaster(...command: [string, ...(string | number)[]]): Promise<void> {
+    const cluster = this.#cluster
+    await until(() => cluster.command(cluster.master, ...command), { timeoutMs: PATIENCE_MS, what: command[0] })
   }
 
   /** Waits for a reply to PING, which a connection with a `commandTimeout` may have to ask for again. */
@@ -274,6 +296,8 @@ export interface Encounters {
 /** The client under test, on the cluster whose master is replaced. */
 export class Subject extends Side {
   readonly drops: Drop[] = []
+  /** Whether the program has called {@link end}. */
+  isEnding = false
   readonly #settings: Options
   readonly #pooled = new Set<IORedis>()
   #pool: Pool | undefined
@@ -287,6 +311,10 @@ export class Subject extends Side {
       ...own,
       ...(unaware && { failover: { fence: 'off', promote: 'confirmed' } }),
     }
+  }
+
+  get relay(): Relay | undefined {
+    return this.context.relay
   }
 
   get encounters(): Encounters {
@@ -391,6 +419,12 @@ export class Subject extends Side {
 
   close(): Promise<void> {
     return this.#client('redis').close({ drainMs: PATIENCE_MS })
+  }
+
+  /** A cut can take the reply to QUIT. */
+  async end(how: 'quit' | 'disconnect'): Promise<void> {
+    this.isEnding = true
+    await this.redis[how]()?.catch(() => {})
   }
 
   sleep(ms: number): Promise<void> {

@@ -11,6 +11,7 @@ import type { Perform } from './execute.js'
 import { type SwitchOver, switchOver } from './operator.js'
 import type { DifferentialOptions } from './options.js'
 import type { Program } from './program.js'
+import { startRelay } from './relay/relay.js'
 import { print } from './report.js'
 import { Comparison, type Round, type Runner } from './runner.js'
 import { clusterOptions, REFERENCE_OPTIONS, serverOf } from './servers.js'
@@ -75,6 +76,7 @@ export const startSimulation = async (
     const comparison = new Comparison({
       cluster,
       place,
+      relay: drawn.kind === 'relay' ? await startRelay(harness, cluster, circumstances) : undefined,
       leadMs: harness.random.between(0, 40),
       // Its servers have the same names as the cluster's, so they start when the faults are over.
       reference: async () => {

@@ -1,26 +1,34 @@
 import { rm } from 'node:fs/promises'
 import { expect, it, onTestFinished, vi } from 'vitest'
+import { rounds } from '../../rounds.js'
 import { runDifferential } from '../differential/run.js'
 import { copyWith } from '../explore/planted/copy.js'
 
 vi.setConfig({ testTimeout: 900_000 })
 
-it('gives a seed the same trace alone and behind another', async ({ signal }) => {
-  const traceIn = async (seeds: string): Promise<string | undefined> => {
-    const { code, output } = await runDifferential(
-      ['--simulate', '--trace', '--mode', 'durable', '--seeds', seeds],
-      signal,
-    )
-    expect(code, output.slice(-2000)).toBe(0)
-    return /^Trace of seed 146:\n.*?\n\n/ms.exec(output)?.[0]
-  }
-  const alone = await traceIn('146')
-  expect(alone).toContain('result  await switch.healthy')
-  expect(await traceIn('26,146')).toBe(alone)
-})
+it.for([
+  ['durable', '26', '146'],
+  ['relay', '3', '1'],
+])(
+  'gives a seed of the mode %s the same trace alone and behind another',
+  async ([mode = '', other, seed = ''], { signal }) => {
+    const traceIn = async (seeds: string): Promise<string | undefined> => {
+      const { code, output } = await runDifferential(
+        ['--simulate', '--trace', '--mode', mode, '--seeds', seeds],
+        signal,
+      )
+      expect(code, output.slice(-2000)).toBe(0)
+      return new RegExp(`^Trace of seed ${seed}:\n.*?\n\n`, 'ms').exec(output)?.[0]
+    }
+    const alone = await traceIn(seed)
+    expect(alone).toContain('result  await switch.healthy')
+    expect(await traceIn(`${other},${seed}`)).toBe(alone)
+  },
+)
 
 it.for([
   ['default', '8,16,26,80,130,181', /[1-9]\d* commands held, [1-9]\d* refused/],
+  ['relay', `1-${rounds(12, 2000)}`, /relay +[1-9]\d* commands in flight, [1-9]/],
   ['combined-faults', '1,4', /partition [1-9]\d* commands in flight, [1-9]/],
 ] as const)('finds no difference in the mode %s', async ([mode, seeds, coverage], { signal }) => {
   const { code, output } = await runDifferential(

@@ -32,6 +32,8 @@ export interface Result {
   readonly drops?: readonly Drop[]
   /** The signs that the client has held commands although the master was healthy. */
   readonly holds?: readonly string[]
+  /** What the relay has seen the client do wrong. */
+  readonly violations?: readonly string[]
 }
 
 /** The first place where the two sides disagree. */
@@ -68,8 +70,9 @@ const differenceOf = (where: string, actual: unknown, expected: unknown, descend
   return { where, actual: show(actual), expected: show(expected) }
 }
 
-/** Compares every reply and error in program order, then the final data, then the `error` and `close` events, then the holds. */
+/** Looks at the violations, then every reply and error in program order, the final data, the `error` and `close` events and the holds. */
 export const firstDifference = (program: Program, subject: Result, reference: Result): Difference | undefined => {
+  if (subject.violations?.length) return differenceOf('violations', subject.violations, [])
   for (const step of program.steps) {
     const [actual, expected] = [subject.trace.outcomes.get(step), reference.trace.outcomes.get(step)]
     if (!(actual && expected)) {

@@ -7,6 +7,7 @@ import { type Drop, isFault, type Kind } from '../moments.js'
  */
 export const unexplainedDrops = (drops: readonly Drop[], kind: Kind, masterPort: number): readonly Drop[] =>
   drops.filter(({ connection, port, when }, index) => {
+    if (kind === 'relay') return false
     if (isFault(kind)) return when !== 'during' || FAULTS[kind].keepsConnections === true
     const isFirst = drops.findIndex((other) => other.connection === connection) === index
     return when === 'before' || port === masterPort || !isFirst

@@ -1,6 +1,6 @@
 import type { Call } from '../actions/calls.js'
-import type { Outcome, Program, Step, Trace, Unavoidable } from '../program.js'
-import type { Side } from '../side.js'
+import type { Outcome, Program, Sending, Step, Trace, Unavoidable } from '../program.js'
+import { type Side, Subject } from '../side.js'
 
 /** The client's own error, as a trace records it. */
 export interface Failure {
@@ -124,3 +124,43 @@ export const mayGiveUp = (step: Step, by: 'timeout' | 'abort', hasRun: (data: Tr
       by === 'abort' ? failureIn(value)?.code === 'ABORTED' : failureIn(value)?.error === 'Error: Command timed out',
     hasRun,
   )
+
+/** The reference gives a command's own errors too. It never times out, loses a connection or is refused. */
+const asFailure = (reason: Error & Failure): Failure => {
+  if (/^(?:WRONGTYPE|ERR) /.test(reason.message)) throw reason
+  const { outcome = reason.name === 'ReplyError' ? 'not-executed' : 'unknown' } = reason
+  // The error itself is not kept, because its stack can keep the client's objects alive.
+  return { error: reason.message, outcome }
+}
+
+/**
+ * Lets a step fail, if the replica agrees with the error's outcome about its tagged write. The reference runs that write
+ * if the replica has it. A durable one must be there when it resolves, except for the pop of a client that is closing.
+ */
+export const mayFail = ({ options }: Program, step: Step): Step => {
+  const [{ method, args }] = (step.sends as Sending).calls as [Call]
+  const tag = Number(/#(\d+)#/.exec(args.join())?.[1])
+  const failureOf = ({ outcomes }: Trace, self: Step) => outcomes.get(self)?.value as Failure | null | undefined
+  const run = (side: Side): unknown => {
+    if (!(side instanceof Subject && side.relay)) return step.run(side)
+    const { executed, violations } = side.relay
+    return (step.run(side) as Promise<unknown>).then((reply) => {
+      const isDurable = options.durable && tag > 0 && !(method === 'blpop' && side.isEnding)
+      if (isDurable && !executed.includes(tag)) violations.push(`#${tag}# has resolved before the replica had it`)
+      return reply
+    }, asFailure)
+  }
+  const isSignalled = (trace: Trace, self: Step): boolean => {
+    const outcome = failureOf(trace, self)?.outcome
+    if (trace.executed?.includes(tag)) return outcome === 'executed' || outcome === 'unknown'
+    // An EVALSHA can have got NOSCRIPT inside a transaction that was executed.
+    return outcome !== undefined && (outcome !== 'executed' || !tag || method === 'evalsha')
+  }
+  const follow = async (side: Side, trace: Trace, self: Step): Promise<unknown> => {
+    const failure = failureOf(trace, self)
+    if (method === 'select' ? failure?.outcome !== 'not-executed' : trace.executed?.includes(tag))
+      await settled(step, side)
+    return failure
+  }
+  return allowing({ ...step, run }, { signal: 'failure', isSignalled, follow })
+}

@@ -23,7 +23,7 @@ export interface ServiceSettings {
   readonly file: string
 }
 
-export interface ServiceReport extends Required<Omit<Result, 'trace'>> {
+export interface ServiceReport extends Required<Omit<Result, 'trace' | 'violations'>> {
   /** The outcome of each step, by its position in the program. */
   readonly outcomes: readonly (Outcome | undefined)[]
 }

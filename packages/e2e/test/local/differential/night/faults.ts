@@ -9,6 +9,8 @@ const UNCERTAIN = /^ {2}client .*UNCERTAIN_WRITE/m
 export interface Fault extends Omit<Defect, 'class'> {
   /** It needs circumstances that only a simulated seed draws. */
   readonly isSimulated?: boolean
+  /** A simulated seed that has found it. A change to the client can shift its timing, so random seeds follow. */
+  readonly seed?: number
   readonly hasHooks?: boolean
   readonly mode?: Mode
   /** Only the seeds that run through this kind of switch or fault are tried. */
@@ -162,12 +164,12 @@ export const FAULTS: readonly Fault[] = [
     changes: [{ file: 'durable/doubt.js', replace: "kind === 'read' && reply instanceof Error", by: 'false' }],
   },
   {
-    name: "a confirmed transaction is judged again by the old master's offset",
+    name: "a confirmed write is judged again by the old master's offset",
     through: 'failover',
     mode: 'durable',
     isSimulated: true,
     found: UNCERTAIN,
-    changes: [{ file: 'delivery/delivery.js', replace: 'value, hasDoubtfulReplies ?', by: 'value, true ?' }],
+    changes: [{ file: 'durable/exactly-once.js', replace: 'return !this.protection.hasMarker;', by: 'return true;' }],
   },
   {
     name: 'a demotion that interrupts WAIT counts as a lost connection',
@@ -182,12 +184,14 @@ export const FAULTS: readonly Fault[] = [
     through: 'failover',
     hasHooks: true,
     isSimulated: true,
+    seed: 120,
     found: UNCERTAIN,
     changes: [{ file: 'delivery/changeover.js', replace: 'const cancel = isHalfClosed', by: 'const cancel = false' }],
   },
   {
     name: 'a durable() call has no offset by which to find its write on the next master',
     isSimulated: true,
+    seed: 1,
     found: /^ {2}at .*durable\(.*\n {2}client .*rejected/m,
     changes: [{ file: 'durable/method/write-offset.js', replace: 'slot.reply = reply', by: 'slot.reply = undefined' }],
   },

@@ -6,6 +6,7 @@ import { kindOf } from '../../../../src/suites/differential/draw.js'
 import { copyWith } from '../../explore/planted/copy.js'
 import { runDifferential } from '../run.js'
 import { FAULTS, type Fault } from './faults.js'
+import { RELAY_DEFECTS } from './relay-defects.js'
 
 /** `npm run test:servers` installs it. */
 const NEWEST_REDIS = fileURLToPath(
@@ -13,11 +14,14 @@ const NEWEST_REDIS = fileURLToPath(
 )
 
 /** Seeds are tried in batches of 30, until one shows the fault. */
-const batchesFor = ({ through, mode = 'default', isSimulated }: Fault): readonly string[] => {
+const batchesFor = ({ through, mode = 'default', isSimulated, seed: known }: Fault): readonly string[] => {
   const first = isSimulated ? 1 + Math.floor(Math.random() * 1e9) : 1
   const all = Array.from({ length: isSimulated ? 1800 : through ? 900 : 300 }, (_, index) => first + index)
   const seeds = all.filter((seed) => through === undefined || kindOf(seed, mode) === through)
-  return Array.from({ length: seeds.length / 30 }, (_, index) => seeds.slice(30 * index, 30 * index + 30).join())
+  const batches = Array.from({ length: seeds.length / 30 }, (_, index) =>
+    seeds.slice(30 * index, 30 * index + 30).join(),
+  )
+  return known === undefined ? batches : [String(known), ...batches]
 }
 
 const argsFor = ({ mode = 'default', isSimulated, hasHooks, through }: Fault, seeds: string): readonly string[] => [
@@ -26,7 +30,12 @@ const argsFor = ({ mode = 'default', isSimulated, hasHooks, through }: Fault, se
   ...(hasHooks ? ['--hooks'] : []),
 ]
 
-test.for(FAULTS)('the differential test finds that $name', { timeout: 30 * 60_000 }, async (fault, context) => {
+const ALL: readonly Fault[] = [
+  ...FAULTS,
+  ...RELAY_DEFECTS.map((defect) => ({ ...defect, mode: 'relay' as const, isSimulated: true })),
+]
+
+test.for(ALL)('the differential test finds that $name', { timeout: 30 * 60_000 }, async (fault, context) => {
   context.skip(fault.needsNewestRedis === true && !existsSync(NEWEST_REDIS), 'Run npm run test:servers first.')
   context.skip(fault.isSimulated === true && process.platform !== 'linux', 'The simulation needs Linux.')
   const env = fault.needsNewestRedis ? { REDIS_SERVER_BIN: NEWEST_REDIS } : {}

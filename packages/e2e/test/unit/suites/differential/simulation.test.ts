@@ -8,6 +8,8 @@ it.each([
   ['--trace', '--trace needs --simulate'],
   ['--path 1', '--path needs --simulate'],
   ['--simulate --mode harm', 'cannot be used with --mode harm'],
+  ['--mode relay', '--mode relay needs --simulate'],
+  ['--simulate --mode relay --hooks', '--hooks cannot be used with --mode relay'],
   ['--simulate --jobs 2', '--jobs cannot be used'],
   ['--simulate --trace --shrink-seconds 5', '--shrink-seconds cannot be used'],
   ['--simulate --seeds 1-2 --path 1', '--path needs one seed'],

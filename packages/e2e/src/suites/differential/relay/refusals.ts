@@ -3,18 +3,18 @@ import type { Random } from '../../../base/random.js'
 import { Link } from '../../../clusters/link.js'
 import type { LocalCluster } from '../../../clusters/local/cluster.js'
 import { DIRECT_HOST, HOST } from '../../../clusters/simulated/network/network.js'
-import { DEFINED } from './forms.js'
 
-type Undo = () => unknown
+import { DEFINED_READ } from '../actions/tagged.js'
 
-export const SERVER_CONFIG = { 'enable-debug-command': 'yes', 'busy-reply-threshold': '1' } as const
+/** Begins a fault of the servers, and returns the function that ends it. */
+type Begin = (cluster: LocalCluster) => Promise<() => unknown>
 
 /** Only a sleep takes virtual time, and the server reads its sockets once in 100,000 instructions. */
 const BUSY_SCRIPT = "while true do redis.call('debug', 'sleep', 0.002) for _ = 1, 100000 do end end"
 
 const setting =
-  (name: string, value: number) =>
-  async (cluster: LocalCluster): Promise<Undo> => {
+  (name: string, value: number): Begin =>
+  async (cluster) => {
     await cluster.command(cluster.master, 'CONFIG', 'SET', name, value)
     return () => cluster.command(cluster.master, 'CONFIG', 'SET', name, 0)
   }
@@ -36,37 +36,31 @@ const FAULTS = {
     await sleep(2)
     return () => Promise.all([cluster.command(cluster.master, 'SCRIPT', 'KILL'), killed])
   },
+  // After NOSCRIPT, ioredis would issue a defined read again, behind later commands or inside a later transaction.
   async NOSCRIPT(cluster) {
-    await flushScripts(cluster)
+    const ask = cluster.command.bind(cluster, cluster.master)
+    await Promise.all([ask('SCRIPT', 'FLUSH'), ask('SCRIPT', 'LOAD', DEFINED_READ)])
     return () => {}
   },
   lag: (cluster) => cluster.isolate(cluster.replicas, { from: cluster.master }),
-} satisfies Record<string, (cluster: LocalCluster) => Promise<Undo>>
+} satisfies Record<string, Begin>
 
 type FaultName = keyof typeof FAULTS
 
-/** After NOSCRIPT, ioredis would issue a defined read again, behind later commands or inside a later transaction. */
-export const flushScripts = (cluster: LocalCluster): Promise<unknown> =>
-  Promise.all([
-    cluster.command(cluster.master, 'SCRIPT', 'FLUSH'),
-    cluster.command(cluster.master, 'SCRIPT', 'LOAD', DEFINED.definedRead),
-  ])
-
-/** The faults of the servers during one program, one at a time. Each begins between two commands, and can end between two. */
-export class Faults {
-  /** The probability that one begins before a command. */
-  chance = 0
+/** Makes the master refuse commands, or its replica lag, one fault at a time. Each begins and ends between two commands. */
+export class Refusals {
   readonly #cluster: LocalCluster
   readonly #random: Random
-  readonly #note: (event: string) => void
+  /** The probability that a fault begins before a command. */
+  #chance: number
   #names: readonly FaultName[] = [...(Object.keys(FAULTS) as FaultName[]), 'NOREPLICAS', 'NOREPLICAS', 'lag']
-  #active: { readonly undo: Undo; readonly timer: NodeJS.Timeout; commandsLeft: number } | undefined
+  #active: { readonly end: () => unknown; readonly timer: NodeJS.Timeout; commandsLeft: number } | undefined
   #changed = Promise.resolve()
 
-  constructor(cluster: LocalCluster, random: Random, note: (event: string) => void) {
+  constructor(cluster: LocalCluster, random: Random, chance: number) {
     this.#cluster = cluster
     this.#random = random
-    this.#note = note
+    this.#chance = chance
   }
 
   /** If a fault begins or ends before the next command, this resolves when it has. */
@@ -77,7 +71,7 @@ export class Faults {
       return this.#change()
     // The hardest faults are those that the client never hears of.
     const weight = active ? 1 / 3 : isReplyLost ? 10 : 1
-    if (!this.#random.chance(this.chance * weight)) return undefined
+    if (!this.#random.chance(this.#chance * weight)) return undefined
     const name = this.#random.pick(this.#names)
     // The replica now reconnects. Either fault could force a full resync, whose writes MONITOR does not show.
     if (name === 'READONLY') this.#names = this.#names.filter((other) => other !== name && other !== 'BUSY')
@@ -85,7 +79,7 @@ export class Faults {
   }
 
   stop(): Promise<void> {
-    this.chance = 0
+    this.#chance = 0
     return this.#change()
   }
 
@@ -97,13 +91,11 @@ export class Faults {
       clearTimeout(ending?.timer)
       // The master has then read the earlier commands. A busy one replies with an error.
       await cluster.command(cluster.master, 'PING').catch(() => {})
-      await ending?.undo()
-      if (ending) this.#note('the fault has ended')
+      await ending?.end()
       if (next === undefined) return
-      const undo = await FAULTS[next](cluster)
+      const end = await FAULTS[next](cluster)
       const timer = setTimeout(() => this.#change(), random.pick([5, 50, 250]))
-      this.#active = { undo, timer, commandsLeft: random.chance(0.5) ? random.between(1, 4) : Number.POSITIVE_INFINITY }
-      this.#note(next)
+      this.#active = { end, timer, commandsLeft: random.chance(0.5) ? random.between(1, 4) : Number.POSITIVE_INFINITY }
     })
     return this.#changed
   }

@@ -1,21 +1,25 @@
-import type { Check } from '../../../../../src/suites/differential/relay/violation.js'
-import type { Defect } from '../../../explore/planted/defects.js'
+import type { Fault } from './faults.js'
 
-/** Each check has at least one defect that breaks it. */
-export const DEFECTS: ReadonlyArray<Pick<Defect, 'name' | 'changes'> & { readonly breaks: readonly Check[] }> = [
+const WRONG_RESULT = /^ {2}at +(reply|data)/m
+
+/** The defects that the mode `relay` finds. Each of its checks has at least one. */
+export const RELAY_DEFECTS: readonly Fault[] = [
   {
     name: 'a command whose bytes have fewer words than its call joins a batch',
-    breaks: ['bytes parse'],
+    seed: 1,
+    found: /The client has sent/,
     changes: [{ file: 'durable/recorder.js', replace: ' || !encodesItsCall(entry)', by: '' }],
   },
   {
     name: 'a plan counts one command too few',
-    breaks: ['own result', 'true outcome', 'executed once'],
+    seed: 13,
+    found: WRONG_RESULT,
     changes: [{ file: 'durable/plan.js', replace: 'calls.length},', by: 'Math.min(calls.length, 2)},' }],
   },
   {
     name: 'the channel goes on after QUIT',
-    breaks: ['nothing follows QUIT'],
+    seed: 1,
+    found: /was sent after QUIT/,
     changes: [
       {
         file: 'durable/batch-connection.js',
@@ -26,7 +30,8 @@ export const DEFECTS: ReadonlyArray<Pick<Defect, 'name' | 'changes'> & { readonl
   },
   {
     name: 'a lost reply is dropped, and not reported',
-    breaks: ['one result'],
+    seed: 1,
+    found: /^ {2}client +no reply/m,
     changes: [
       {
         file: 'durable/batch-connection.js',
@@ -37,7 +42,8 @@ export const DEFECTS: ReadonlyArray<Pick<Defect, 'name' | 'changes'> & { readonl
   },
   {
     name: 'a reply is delivered twice',
-    breaks: ['one result'],
+    seed: 1,
+    found: /was resolved twice/,
     changes: [
       {
         file: 'durable/batch-connection.js',
@@ -48,7 +54,8 @@ export const DEFECTS: ReadonlyArray<Pick<Defect, 'name' | 'changes'> & { readonl
   },
   {
     name: 'the replies of a batch are mixed up',
-    breaks: ['own result'],
+    seed: 1,
+    found: WRONG_RESULT,
     changes: [
       {
         file: 'durable/sender.js',
@@ -59,33 +66,38 @@ export const DEFECTS: ReadonlyArray<Pick<Defect, 'name' | 'changes'> & { readonl
   },
   {
     name: 'the last write that the marker shows is sent again',
-    breaks: ['executed once'],
+    seed: 1,
+    found: /#(\d+)# ran after #\1#/,
     changes: [
       { file: 'durable/doubt.js', replace: 'progress.done >= doubt.position', by: 'progress.done > doubt.position' },
     ],
   },
   {
     name: 'a read that has overtaken a failed batch is delivered',
-    breaks: ['executed in order'],
+    seed: 27,
+    found: /^ {2}at +reply.*\.(get|mget|lrange|peek|eval|fcall_ro)\(/m,
     changes: [
       { file: 'durable/sender.js', replace: "if (backlog.epoch === epoch || entry.kind === 'message')", by: '' },
     ],
   },
   {
     name: 'a write that was rejected as not executed is still sent',
-    breaks: ['true outcome'],
+    seed: 2,
+    found: /^ {2}client .*outcome: 'not-executed'/m,
     changes: [
       { file: 'durable/batch-connection.js', replace: "if (!command.isSettled || kind === 'read'", by: 'if (true' },
     ],
   },
   {
     name: 'a write that a transaction may have overtaken counts as executed',
-    breaks: ['true outcome'],
+    seed: 53,
+    found: /^ {2}client .*outcome: 'executed'/m,
     changes: [{ file: 'durable/exactly-once.js', replace: '(!hasReply && index < lastMulti)', by: 'false' }],
   },
   {
     name: 'a reply does not wait for the replica',
-    breaks: ['durable result'],
+    seed: 3,
+    found: /has resolved before the replica had it/,
     changes: [
       {
         file: 'durable/batch-connection.js',
@@ -96,7 +108,8 @@ export const DEFECTS: ReadonlyArray<Pick<Defect, 'name' | 'changes'> & { readonl
   },
   {
     name: 'a rewind sends a command again that has its result',
-    breaks: ['life cycle'],
+    seed: 2,
+    found: /went from replied to queued/,
     changes: [
       {
         file: 'durable/backlog.js',
@@ -107,7 +120,8 @@ export const DEFECTS: ReadonlyArray<Pick<Defect, 'name' | 'changes'> & { readonl
   },
   {
     name: 'a stall leaves its first entry behind',
-    breaks: ['delivered entries are freed'],
+    seed: 10,
+    found: /entries are not freed/,
     changes: [
       {
         file: 'durable/stall.js',
@@ -118,7 +132,8 @@ export const DEFECTS: ReadonlyArray<Pick<Defect, 'name' | 'changes'> & { readonl
   },
   {
     name: 'answered reads stay among the hazards',
-    breaks: ['delivered entries are freed'],
+    seed: 10,
+    found: /entries are not freed/,
     changes: [
       {
         file: 'durable/hazards.js',
