@@ -15,6 +15,9 @@ const READ_BYTES = 65_536
 const systemError = (syscall: string, code: string): Error =>
   Object.assign(new Error(`${syscall} ${code}`), { syscall, code })
 
+/** A closure inside the class would keep its socket alive. */
+const ignore = (): void => {}
+
 /** A TCP socket of a simulated process. The kernel's buffers have no limit, so a write never waits. */
 export class SimulatedSocket extends Socket {
   override connecting: boolean
@@ -91,6 +94,8 @@ export class SimulatedSocket extends Socket {
   override _destroy(error: Error | null, done: Done): void {
     this.connecting = false
     this.#end.close(this.#unread.some(Buffer.isBuffer) ? 'reset' : 'end')
+    // The network keeps every connection, and must not keep the socket's owner alive with it.
+    this.#end.receive = ignore
     this.setTimeout(0).unref()
     this.#owner.post(() => this.#context.runInAsyncScope(() => this.emit('close', error !== null)), 'close')
     done(error)
