@@ -60,6 +60,7 @@ const ofRelay = [
   sometimes(50, 'relayLagMs', fc.constantFrom(3, 8)),
   sometimes(50, 'smallBatches', fc.constant(true)),
   sometimes(65, 'ending', fc.constantFrom('quit', 'disconnect', 'leak check')),
+  sometimes(40, 'enableOfflineQueue', fc.constant(false)),
 ]
 
 const ofCluster = (kind: Kind): readonly fc.Arbitrary<Circumstances>[] => [
@@ -76,8 +77,16 @@ const ofCluster = (kind: Kind): readonly fc.Arbitrary<Circumstances>[] => [
   sometimes(isFault(kind) ? 0 : 30, 'replicaReplyLagMs', fc.constantFrom(20, 80)),
 ]
 
+/** Without an offline queue, the application asks for an error while a cut connection is being replaced. */
+const withOfflineQueueForCuts = (drawn: Circumstances): Circumstances => {
+  const { enableOfflineQueue: _, ...others } = drawn
+  return drawn.cutChance ? others : drawn
+}
+
 export const anyCircumstances = (kind: Kind): fc.Arbitrary<Circumstances> =>
-  fc.tuple(...(kind === 'relay' ? ofRelay : ofCluster(kind))).map((parts) => Object.assign({}, ...parts))
+  fc
+    .tuple(...(kind === 'relay' ? ofRelay : ofCluster(kind)))
+    .map((parts) => withOfflineQueueForCuts(Object.assign({}, ...parts)))
 
 /**
  * Without exactly-once writes, a reply that is read over 40 ms after the sentinels' choice may count as lost. Only a switchover

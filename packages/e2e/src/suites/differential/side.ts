@@ -143,7 +143,10 @@ export abstract class Side {
     redis.on('error', (error: NodeJS.ErrnoException) => {
       // A `commandTimeout` also applies to the handshake of a new connection.
       const isHasty = (opening.commandTimeout !== undefined || this.context.relay) && isReplyTimeout(error)
-      const isFailure = this.context.isFaulty && (isHasty || CONNECTION_FAILURES.includes(error.code ?? ''))
+      // As in ioredis, a master that refuses the SELECT of a handshake causes an event.
+      const isRefused = this.context.relay && error.message.startsWith('BUSY ')
+      const isFailure =
+        this.context.isFaulty && (isHasty || isRefused || CONNECTION_FAILURES.includes(error.code ?? ''))
       if (!isFailure) this.errors.push(`${name}: ${error.message}`)
     })
     redis.on('message', (_: string, message: string) => this.messages.push(message))

@@ -1,15 +1,12 @@
 import { rm } from 'node:fs/promises'
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { rounds } from '../../rounds.js'
+import { atNight, rounds } from '../../rounds.js'
 import { runDifferential } from '../differential/run.js'
 import { copyWith } from '../explore/planted/copy.js'
 
 vi.setConfig({ testTimeout: 900_000 })
 
-it.for([
-  ['durable', '26', '146'],
-  ['relay', '3', '1'],
-])(
+it.for([['durable', '26', '146'], ...atNight(['relay', '3', '1'])])(
   'gives a seed of the mode %s the same trace alone and behind another',
   async ([mode = '', other, seed = ''], { signal }) => {
     const traceIn = async (seeds: string): Promise<string | undefined> => {

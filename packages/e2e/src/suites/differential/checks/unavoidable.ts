@@ -126,8 +126,10 @@ export const mayGiveUp = (step: Step, by: 'timeout' | 'abort', hasRun: (data: Tr
   )
 
 /** The reference gives a command's own errors too. It never times out, loses a connection or is refused. */
-const asFailure = (reason: Error & Failure): Failure => {
+const asFailure = (reason: Error & Failure, isEnding: boolean): Failure => {
   if (/^(?:WRONGTYPE|ERR) /.test(reason.message)) throw reason
+  // A program without an offline queue has no cuts, and the client holds its commands through a demotion.
+  if (reason.message.includes('enableOfflineQueue') && !isEnding) throw reason
   const { outcome = reason.name === 'ReplyError' ? 'not-executed' : 'unknown' } = reason
   // The error itself is not kept, because its stack can keep the client's objects alive.
   return { error: reason.message, outcome }
@@ -144,11 +146,14 @@ export const mayFail = ({ options }: Program, step: Step): Step => {
   const run = (side: Side): unknown => {
     if (!(side instanceof Subject && side.relay)) return step.run(side)
     const { executed, violations } = side.relay
-    return (step.run(side) as Promise<unknown>).then((reply) => {
-      const isDurable = options.durable && tag > 0 && !(method === 'blpop' && side.isEnding)
-      if (isDurable && !executed.includes(tag)) violations.push(`#${tag}# has resolved before the replica had it`)
-      return reply
-    }, asFailure)
+    return (step.run(side) as Promise<unknown>).then(
+      (reply) => {
+        const isDurable = options.durable && tag > 0 && !(method === 'blpop' && side.isEnding)
+        if (isDurable && !executed.includes(tag)) violations.push(`#${tag}# has resolved before the replica had it`)
+        return reply
+      },
+      (reason) => asFailure(reason, side.isEnding),
+    )
   }
   const isSignalled = (trace: Trace, self: Step): boolean => {
     const outcome = failureOf(trace, self)?.outcome

@@ -48,7 +48,8 @@ test('a misspelt limit or a damaged line is refused, not skipped', async () => {
 
 test('the limits of every scenario are valid in a run.json', () => {
   const limits = [...SCENARIOS.map(({ expected }) => expected), ...KIND_SCENARIOS.map(({ expected }) => expected(2500))]
-  for (const expected of limits) expect(() => validate(JSON.parse(JSON.stringify({ ...run, expected })), RUN, 'run.json')).not.toThrow()
+  for (const expected of limits)
+    expect(() => validate(JSON.parse(JSON.stringify({ ...run, expected })), RUN, 'run.json')).not.toThrow()
 })
 
 test('text from a client stays text in the terminal, SVG, HTML and Markdown', async () => {
