@@ -35,27 +35,32 @@ const ALL: readonly Fault[] = [
   ...RELAY_DEFECTS.map((defect) => ({ ...defect, mode: 'relay' as const, isSimulated: true })),
 ]
 
-test.for(ALL)('the differential test finds that $name', { timeout: 30 * 60_000 }, async (fault, context) => {
-  context.skip(fault.needsNewestRedis === true && !existsSync(NEWEST_REDIS), 'Run npm run test:servers first.')
-  context.skip(fault.isSimulated === true && process.platform !== 'linux', 'The simulation needs Linux.')
-  const env = fault.needsNewestRedis ? { REDIS_SERVER_BIN: NEWEST_REDIS } : {}
-  const copy = await copyWith(fault)
-  try {
-    let found: string | undefined
-    for (const seeds of batchesFor(fault)) {
-      const { code, output } = await runDifferential(argsFor(fault, seeds), context.signal, copy, env)
-      found = output.match(/^seed \d+ differs.*\n.*\n.*\n.*/gm)?.find((report) => fault.found.test(report))
-      if (found === undefined) continue
-      expect(code).toBe(1)
-      if (fault.isSimulated) {
-        const withFix = await runDifferential(argsFor(fault, found.split(' ')[1] as string), context.signal)
-        expect(withFix.output).toContain('1 of 1 seeds equal')
+// A name that `$name` inserts is cut short, and `-t` could not select it.
+test.for(ALL.map((fault) => [fault.name, fault] as const))(
+  'the differential test finds that %s',
+  { timeout: 30 * 60_000 },
+  async ([, fault], context) => {
+    context.skip(fault.needsNewestRedis === true && !existsSync(NEWEST_REDIS), 'Run npm run test:servers first.')
+    context.skip(fault.isSimulated === true && process.platform !== 'linux', 'The simulation needs Linux.')
+    const env = fault.needsNewestRedis ? { REDIS_SERVER_BIN: NEWEST_REDIS } : {}
+    const copy = await copyWith(fault)
+    try {
+      let found: string | undefined
+      for (const seeds of batchesFor(fault)) {
+        const { code, output } = await runDifferential(argsFor(fault, seeds), context.signal, copy, env)
+        found = output.match(/^seed \d+ differs.*\n.*\n.*\n.*/gm)?.find((report) => fault.found.test(report))
+        if (found === undefined) continue
+        expect(code).toBe(1)
+        if (fault.isSimulated) {
+          const withFix = await runDifferential(argsFor(fault, found.split(' ')[1] as string), context.signal)
+          expect(withFix.output).toContain('1 of 1 seeds equal')
+        }
+        await context.annotate(found)
+        break
       }
-      await context.annotate(found)
-      break
+      expect(found).toBeDefined()
+    } finally {
+      await rm(copy, { recursive: true })
     }
-    expect(found).toBeDefined()
-  } finally {
-    await rm(copy, { recursive: true })
-  }
-})
+  },
+)

@@ -12,7 +12,7 @@ export const RELAY_DEFECTS: readonly Fault[] = [
   },
   {
     name: 'a plan counts one command too few',
-    seed: 13,
+    seed: 23,
     found: WRONG_RESULT,
     changes: [{ file: 'durable/plan.js', replace: 'calls.length},', by: 'Math.min(calls.length, 2)},' }],
   },
@@ -74,7 +74,7 @@ export const RELAY_DEFECTS: readonly Fault[] = [
   },
   {
     name: 'a read that has overtaken a failed batch is delivered',
-    seed: 27,
+    seed: 33,
     found: /^ {2}at +reply.*\.(get|mget|lrange|peek|eval|fcall_ro)\(/m,
     changes: [
       { file: 'durable/sender.js', replace: "if (backlog.epoch === epoch || entry.kind === 'message')", by: '' },
