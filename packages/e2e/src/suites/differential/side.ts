@@ -165,7 +165,10 @@ export abstract class Side {
 
   async open(name: string, opening?: Opening): Promise<void> {
     const redis = this.connection(name, opening)
-    if (this.awaitsReady) await (redis.options.lazyConnect ? redis.connect() : once(redis, 'ready'))
+    if (!this.awaitsReady) return
+    const ready = redis.options.lazyConnect ? redis.connect() : once(redis, 'ready')
+    // The relay can refuse the first handshake. The client reports that, and connects again.
+    await (this.context.relay ? ready.catch(() => this.roundTrip(name)) : ready)
   }
 
   /** Ends a connection that has done its work, so that it does not have to come back after every cut. */

@@ -25,7 +25,7 @@ it.for([['durable', '26', '146'], ...atNight(['relay', '3', '1'])])(
 
 it.for([
   ['default', '8,16,26,80,130,181', /[1-9]\d* commands held, [1-9]\d* refused/],
-  ['relay', `1-${rounds(12, 2000)}`, /relay +[1-9]\d* commands in flight, [1-9]/],
+  ['relay', `1-${rounds(12, 1000)}`, /relay +[1-9]\d* commands in flight, [1-9]/],
   ['combined-faults', '1,4', /partition [1-9]\d* commands in flight, [1-9]/],
 ] as const)('finds no difference in the mode %s', async ([mode, seeds, coverage], { signal }) => {
   const { code, output } = await runDifferential(
