@@ -1,15 +1,19 @@
 import { expect, test } from 'vitest'
+import { switchmasterWith } from '../../../src/clients/switchmaster.js'
 import { switchesOf } from '../../../src/clusters/master.js'
-import { isPromotion, readFinalState, startLocal, startWriters, switchmaster } from '../../../src/index.js'
+import { isPromotion, readFinalState, startLocal, startWriters } from '../../../src/index.js'
 
 const downAfterMs = 1_500
 /** As for a frozen master, whose last ping may just have been answered. */
 const FAILOVER_MS = 2 * downAfterMs + 2_500
 
+/** The default client stops writing in a minority. */
+const serving = switchmasterWith('serving', { failover: { isolation: 'serve' } })
+
 test('a master that is cut off with its clients goes on, the others promote another, and in the end there is one', async () => {
   await using cluster = await startLocal({ downAfterMs, network: 'proxied' })
   const [here, there] = [await cluster.place('A'), await cluster.place('B')]
-  const clients = [here, there].map((place) => place.run(() => switchmaster.open({ env: place.env, key: 'ids' })))
+  const clients = [here, there].map((place) => place.run(() => serving.open({ env: place.env, key: 'ids' })))
   await Promise.all(clients.map((client) => client.ready()))
   const [minority, majority] = clients.map((client, side) =>
     startWriters({ write: (id) => client.write(`${side}-${id}`), count: 2 }),
