@@ -81,7 +81,7 @@ export const paired = [
   `${MANIFESTS}/{crash,external,fallback,handover,operator,persistence,restore,restore-conf}.test.ts`,
   `${MANIFESTS}/portable/{address,election,listener,priority}.test.ts`,
   `${MANIFESTS}/{slow-data,slow-peers,status,straggler,strangers,wake,without-dns}.test.ts`,
-  `${HARNESS}/{deprecated,final-state,hooks/driver,secure,slow-data,teardown,types-without-peers}.test.ts`,
+  `${HARNESS}/{final-state,hooks/driver,secure,slow-data,teardown}.test.ts`,
 ]
 
 /** Long rounds on real processes, which run only with ROUNDS=all. */

@@ -210,7 +210,9 @@ export class Delivery implements Stage {
     const isWithheld = transactionOf(command) !== undefined || changesData(this.#table, command)
     const isUnsent =
       historyOf(command).isUnsent || (isWithheld && this.#options.policy.findUnsent(command.promise) !== undefined)
-    const error = commandTimedOut(isUnsent && !mayHaveTakenEffect(command) ? 'not-executed' : 'unknown', wait)
+    // A SELECT applies to the commands behind it even if it is never sent.
+    const isVoid = isUnsent && !mayHaveTakenEffect(command) && specOf(command).name !== 'select'
+    const error = commandTimedOut(isVoid ? 'not-executed' : 'unknown', wait)
     markHandled(command)
     this.#emitRejected(command, error)
     return error

@@ -263,6 +263,9 @@ export class Chain {
       // The commands in doubt are then uncertain, as with any marker that is missing.
       if (error && !marker.isOwn && obstacleOf(error) === 'forbidden') return this.#renameMarker(true)
       if (this.#triesKeyPrefix(error, true)) return
+      if (!error) oldConnections.fenced()
+      else if (!isTemporary(error) || obstacleOf(error) === 'full')
+        oldConnections.endUnfenced({ wire, permissions, runId })
       if (error) this.break()
       else {
         // A marker that the next master lacks would leave the first batch in doubt, unless the offsets can tell.

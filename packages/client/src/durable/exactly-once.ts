@@ -305,6 +305,7 @@ export class ExactlyOnce implements Stage, RetryPolicy, MarkerEvidence {
         const mayRunLate = isRewound || route === 'multi' || route === 'alone'
         this.#marker.isContested ||= mayRunLate
         if (mayRunLate || entry.restriction === 'must-block') this.#oldConnections.lost(entry.unbatched?.pop)
+        else if (route === 'script') this.#oldConnections.lostWithBatch()
         if (mayDropJob) this.#reportIfDropped(command)
         if (kind === 'read' && isTracked && blocks(command)) delivery().tally.count('resent', command)
       }

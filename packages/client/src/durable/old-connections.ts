@@ -23,6 +23,17 @@ interface NewConnection {
   readonly isWatching: boolean
 }
 
+type Killer = Pick<NewConnection, 'wire' | 'permissions' | 'runId'>
+
+const killOn = ({ wire, permissions, runId }: Killer, old: Identity, onBusy?: (error: unknown) => void): void => {
+  // Another server has no such connection, and the shipped user would leave a denial in its ACL LOG.
+  if (!permissions.allows('client|kill') || (runId && old.runId && runId !== old.runId)) return
+  wire.request(encode('client', 'kill', 'id', old.id, 'addr', old.address), 1, ([reply]) => {
+    permissions.note('client|kill', reply)
+    if (isBusy(reply)) onBusy?.(reply)
+  })
+}
+
 /**
  * Ends the lost connections on which a write outside a batch, such as a blocking pop, or a batch in MULTI could still run. The
  * marker cannot always stop those. That takes CLIENT KILL. A user who may only call CLIENT UNBLOCK still ends the wait of a pop.
@@ -30,6 +41,8 @@ interface NewConnection {
 export class OldConnections {
   #current: Identity | undefined
   readonly #lost = new Map<Identity, PopEvidence | undefined>()
+  /** Those with an unanswered batch, which the next reset of the marker fences. */
+  readonly #unfenced = new Set<Identity>()
 
   /** The server's ID for the current connection, if the user may ask for it. */
   get currentId(): string | undefined {
@@ -45,16 +58,12 @@ export class OldConnections {
     if (!permissions.allows('client|info')) return
     const lost = [...this.#lost]
     let busy: unknown
-    for (const [{ id, address, runId: itsRunId }, pop] of lost) {
-      const kill = (): void => {
-        // Another server has no such connection, and the shipped user would leave a denial in its ACL LOG.
-        if (!permissions.allows('client|kill') || (runId && itsRunId && runId !== itsRunId)) return
-        const command = encode('client', 'kill', 'id', id, 'addr', address)
-        wire.request(command, 1, ([reply]) => {
-          permissions.note('client|kill', reply)
-          if (isBusy(reply)) busy = reply
+    for (const [identity, pop] of lost) {
+      const { id } = identity
+      const kill = (): void =>
+        killOn({ wire, permissions, runId }, identity, (error) => {
+          busy = error
         })
-      }
       // Only the history shows that the ID is one of this server. The transaction would end the application's WATCH.
       if (history !== undefined && pop?.history === history && !isWatching)
         pop.unblock(wire, id, marker, (refusal) => {
@@ -71,6 +80,22 @@ export class OldConnections {
       if (busy) onBusy(busy as Error)
       else for (const [identity] of lost) this.#lost.delete(identity)
     })
+  }
+
+  /** The current connection is lost while a batch has no reply. */
+  lostWithBatch(): void {
+    if (this.#current) this.#unfenced.add(this.#current)
+  }
+
+  /** The marker has been reset. */
+  fenced(): void {
+    this.#unfenced.clear()
+  }
+
+  /** The server has refused the reset, and writes are about to go on without it. */
+  endUnfenced(connection: Killer): void {
+    for (const identity of this.#unfenced) killOn(connection, identity)
+    this.#unfenced.clear()
   }
 
   /** The current connection is lost while such a write has no reply. */

@@ -483,3 +483,29 @@ it('a write that has timed out in one database does not run behind a later write
   await delay.release()
   expect(await stage.ask('GET', 'n')).toBe('1')
 })
+
+it('a late write does not undo a later one on a full master, which refuses the reset of the marker', async () => {
+  const redis = await stage.client()
+  await redis.set('k', 'first')
+  const delay = stage.relay.delay()
+  const late = result(redis.set('k', 'late'))
+  await stage.until('the write to be sent', () => delay.held().includes('late'))
+  await stage.ask('CONFIG', 'SET', 'maxmemory', 1)
+  delay.abandon()
+  expect([await late, await redis.del('k')]).toEqual(['OOM unknown', 1])
+  await stage.ask('CONFIG', 'SET', 'maxmemory', 0)
+  await delay.release()
+  expect(await stage.ask('GET', 'k')).toBeNull()
+})
+
+it('a SELECT that times out between two connections is not called unexecuted, because it still applies', async () => {
+  const redis = await stage.client({ commandTimeout: 200, retryStrategy: () => 600 })
+  await redis.set('k', 0)
+  const reconnected = new Promise((resolve) => redis.once('ready', resolve))
+  const closed = new Promise((resolve) => redis.once('reconnecting', resolve))
+  stage.relay.cut()
+  await closed
+  const { outcome } = await redis.select(1).catch((error) => error)
+  await reconnected
+  expect([outcome, await redis.get('k')]).toEqual(['unknown', null])
+})
