@@ -1,7 +1,7 @@
 import { Option } from 'commander'
 import { ALL_CLASSES, CLASSES_WITH_HOOKS, type ScheduleClass } from '../../recording/format.js'
 import { commandLine, readRange, repeatable, wholeNumber } from '../../terminal/command-line.js'
-import { classOf, classWithHooksOf, FIRST_SEED_OF_ALL_CLASSES, FIRST_SEEDS } from './plan/draw.js'
+import { classOf, classWithHooksOf } from './plan/draw.js'
 import { SIMULATED_CLASSES, simulatedClassOf } from './plan/draw-simulated.js'
 import type { DurableChoice } from './plan/durable.js'
 
@@ -87,7 +87,7 @@ const seedsFrom = (first: number, times: number, isWanted: (seed: number) => boo
 }
 
 /** Where the seeds begin that nobody has chosen: elsewhere each time, so that every run finds something new. */
-const anywhere = (): number => FIRST_SEED_OF_ALL_CLASSES + Math.floor(Math.random() * 1_000_000)
+const anywhere = (): number => Math.floor(Math.random() * 1e9)
 
 /** Reads the command line; `undefined` where help is asked for. Invalid input throws a message for the user. */
 export const readOptions = (args: readonly string[], start: () => number = anywhere): ExploreOptions | undefined => {
@@ -124,11 +124,7 @@ export const readOptions = (args: readonly string[], start: () => number = anywh
   const isWanted = (seed: number): boolean => classes.includes(classOfSeed(seed))
   const named = values.seeds?.split(',').flatMap(readRange)
   const seeds = named?.filter(isWanted).slice(0, times) ?? seedsFrom(start(), times ?? 20, isWanted)
-  if (seeds.length === 0) {
-    const later = classes.filter((kind) => !simulate && kind in FIRST_SEEDS)
-    const hint = later.map((kind) => ` The seeds of ${kind} start above ${FIRST_SEEDS[kind]}.`).join('')
-    throw new Error(`None of the seeds ${values.seeds} is of the class ${classes.join(' or ')}.${hint}`)
-  }
+  if (seeds.length === 0) throw new Error(`None of the seeds ${values.seeds} is of the class ${classes.join(' or ')}.`)
   const durable = values.durable === undefined ? {} : { durable: readDurable(values.durable) }
   return {
     ...shared,

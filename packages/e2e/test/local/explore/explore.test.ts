@@ -7,7 +7,7 @@ import { explore, report } from './explore.js'
 import { LOST_REPLIES } from './planted/plans.js'
 
 test('a client without a fence is caught losing writes in a planned failover', async () => {
-  const drawn = drawPlan(5)
+  const drawn = drawPlan(8)
   const plan: Plan = {
     ...drawn,
     class: 'planned',

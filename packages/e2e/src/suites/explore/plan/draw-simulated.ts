@@ -42,7 +42,7 @@ const drawTraffic = (random: Random): TrafficSettings => ({
 
 /** The plan of a seed in the simulation. */
 export const drawSimulatedPlan = (seed: number, hasHooks: boolean): Plan => {
-  const plan = drawPlanOfClass(seed, simulatedClassOf(seed), true)
+  const plan = drawPlanOfClass(seed, simulatedClassOf(seed))
   const random = new Random(~seed)
   const traffic = drawTraffic(random)
   const steps = plan.class in TROUBLES ? withTriggers(random, plan.steps) : plan.steps.map(withSmallBatch)

@@ -13,35 +13,17 @@ import type { Plan, Step } from './plan.js'
 /** When the last fault may begin. */
 const LATEST_MS = 9_000
 
-/** Smaller seeds keep the client options that they had before the lease existed. */
-const FIRST_SEED_WITH_LEASE = 30_000_000
-
-/** Smaller seeds keep the plans that they had before these classes existed. */
-export const FIRST_SEEDS: Readonly<Partial<Record<ScheduleClass, number>>> = {
-  healthy: 10_000_000,
-  lossy: 20_000_000,
-  isolated: FIRST_SEED_WITH_LEASE,
-  scripts: FIRST_SEED_WITH_LEASE,
-}
-
-export const FIRST_SEED_OF_ALL_CLASSES: number = Math.max(...Object.values(FIRST_SEEDS))
-
 /** A master that runs a slow script or a large batch must not be taken for down. */
 const HEALTHY_TIMEOUTS = { downAfterMs: 10_000, failoverTimeoutMs: 10_000 }
 
 /** The settings of the shipped configuration files. */
 const SHIPPED_SETTINGS = { downAfterMs: 2500, failoverTimeoutMs: 10_000, minReplicasToWrite: 1 }
 
-const drawIsolation = (random: Random, mayHaveLease: boolean): ClientOptions['failover']['isolation'] => {
-  if (!mayHaveLease) return random.chance(0.75) ? 'serve' : 'fence'
-  return random.chance(0.7) ? 'lease' : random.pick(['serve', 'fence'])
-}
-
-const drawClient = (random: Random, mayHaveLease: boolean): ClientOptions => ({
+const drawClient = (random: Random): ClientOptions => ({
   failover: {
     promote: random.chance(0.75) ? 'early' : 'confirmed',
     fence: random.chance(0.75) ? 'writes' : 'all',
-    isolation: drawIsolation(random, mayHaveLease),
+    isolation: random.chance(0.7) ? 'lease' : random.pick(['serve', 'fence']),
   },
   resend: random.pick(['safe', 'safe', 'all', 'none']),
   joinWrites: random.chance(0.75),
@@ -104,22 +86,14 @@ const drawStepsOfClass = (random: Random, kind: ScheduleClass, cluster: ClusterS
 }
 
 /** The class of a seed: they take turns, so that any run of seeds has all of them. */
-export const classOf = (seed: number): ScheduleClass => {
-  const classes = CLASSES.filter((kind) => seed >= (FIRST_SEEDS[kind] ?? 0))
-  return classes[seed % classes.length] as ScheduleClass
-}
+export const classOf = (seed: number): ScheduleClass => CLASSES[seed % CLASSES.length] as ScheduleClass
 
 /** With the server scripts, every third seed tests them, and the others keep their class. */
-export const classWithHooksOf = (seed: number): ScheduleClass =>
-  seed >= (FIRST_SEEDS.scripts ?? 0) && seed % 3 === 0 ? 'scripts' : classOf(seed)
+export const classWithHooksOf = (seed: number): ScheduleClass => (seed % 3 === 0 ? 'scripts' : classOf(seed))
 
-export const drawPlanOfClass = (
-  seed: number,
-  kind: ScheduleClass,
-  mayHaveLease: boolean = seed >= FIRST_SEED_WITH_LEASE,
-): Plan => {
+export const drawPlanOfClass = (seed: number, kind: ScheduleClass): Plan => {
   const random = new Random(seed)
-  const client = drawClient(random, mayHaveLease)
+  const client = drawClient(random)
   const finds = random.chance(0.75) ? 'sentinels' : 'service'
   const cluster = drawCluster(random, kind)
   const steps = drawStepsOfClass(random, kind, cluster)

@@ -2,6 +2,7 @@ import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { expect, test } from 'vitest'
+import { CLASSES } from '../../../../src/recording/format.js'
 import { classOf, drawPlan } from '../../../../src/suites/explore/plan/draw.js'
 import { copyWith } from './copy.js'
 import { DEFECTS, type Defect } from './defects.js'
@@ -12,7 +13,9 @@ const SCHEDULES = 30
 type Result = typeof import('../../../../src/suites/explore/result.js')
 
 const seedsFor = (defect: Defect): readonly number[] =>
-  Array.from({ length: SCHEDULES * 5 }, (_, index) => index + 1).filter((seed) => classOf(seed) === defect.class)
+  Array.from({ length: SCHEDULES * CLASSES.length }, (_, index) => index + 1).filter(
+    (seed) => classOf(seed) === defect.class,
+  )
 
 /** The first seed whose schedule shows the defect. */
 const firstThatFinds = async (defect: Defect, copy: string, signal: AbortSignal): Promise<number | undefined> => {

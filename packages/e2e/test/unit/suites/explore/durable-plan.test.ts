@@ -1,12 +1,11 @@
 import { expect, it } from 'vitest'
 import { disturbsCluster } from '../../../../src/faults/fault.js'
-import { drawPlan, FIRST_SEED_OF_ALL_CLASSES } from '../../../../src/suites/explore/plan/draw.js'
+import { drawPlan } from '../../../../src/suites/explore/plan/draw.js'
 import { withDurability } from '../../../../src/suites/explore/plan/durable.js'
 import { checkPlan } from '../../../../src/suites/explore/plan/read-plan.js'
 import { roundsOf } from '../../../../src/suites/explore/run-plan.js'
 
-const PLANS = Array.from({ length: 600 }, (_, index) => drawPlan(10_000_000 + index))
-const NEWER = PLANS.map(({ seed }) => drawPlan(FIRST_SEED_OF_ALL_CLASSES + seed))
+const PLANS = Array.from({ length: 600 }, (_, index) => drawPlan(index + 1))
 
 it.each(['all', 1] as const)('plans that wait for %s are valid, so every killed data node persists', (replicas) => {
   for (const plan of PLANS.map((drawn) => withDurability(drawn, replicas))) {
@@ -20,21 +19,22 @@ it('waiting for all replicas keeps every fault of a seed', () => {
 })
 
 it('with one replica, each class has plans that settle between faults and plans that do not', () => {
-  const faulty = PLANS.filter((plan) => plan.class !== 'healthy' && plan.steps.length > 3)
+  // These two classes have one fault at a time in any case.
+  const faulty = PLANS.filter((plan) => !['healthy', 'isolated'].includes(plan.class) && plan.steps.length > 3)
   const kinds = faulty.map(
     (plan) => `${plan.class} ${withDurability(plan, 1).steps.some(({ fault }) => fault.kind === 'settle')}`,
   )
-  expect(new Set(kinds).size).toBe(10)
+  expect(new Set(kinds).size).toBe(12)
 })
 
 it('a durable plan that restarts a data node without its data is refused', () => {
-  const plan = withDurability(drawPlan(5), 'all')
+  const plan = withDurability(drawPlan(8), 'all')
   const steps = [{ atMs: 0, fault: { kind: 'kill', target: 'master', signal: 'SIGKILL', backAfterMs: 100 } }]
   expect(() => checkPlan({ ...plan, steps }, 'plan')).toThrow(/steps\[0\].*cluster\.persists/)
 })
 
 it('with durable: true, every plan is valid and has one fault at a time', () => {
-  for (const plan of NEWER.map((drawn) => withDurability(drawn, true))) {
+  for (const plan of PLANS.map((drawn) => withDurability(drawn, true))) {
     expect(checkPlan(JSON.parse(JSON.stringify(plan)), 'plan').client.durable).toBe(true)
     // The cuts of an isolated schedule make up one partition.
     if (plan.class === 'isolated') continue

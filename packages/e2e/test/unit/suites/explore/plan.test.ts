@@ -1,14 +1,17 @@
-import { createHash } from 'node:crypto'
 import { expect, it } from 'vitest'
 import type { Fault } from '../../../../src/faults/fault.js'
 import { CLASSES } from '../../../../src/recording/format.js'
 import { describePlan } from '../../../../src/suites/explore/plan/describe.js'
-import { classOf, drawPlan, FIRST_SEED_OF_ALL_CLASSES } from '../../../../src/suites/explore/plan/draw.js'
+import { classOf, drawPlan } from '../../../../src/suites/explore/plan/draw.js'
+import { TROUBLES } from '../../../../src/suites/explore/plan/faults-of-class.js'
 import type { Plan } from '../../../../src/suites/explore/plan/plan.js'
 import { checkPlan } from '../../../../src/suites/explore/plan/read-plan.js'
 import { roundsOf } from '../../../../src/suites/explore/run-plan.js'
 
 const plans: readonly Plan[] = Array.from({ length: 1_000 }, (_, index) => drawPlan(index + 1))
+
+/** The classes that mix random faults. The others have a generator and a test of their own. */
+const mixed = plans.filter((plan) => plan.class in TROUBLES)
 
 const faultsOf = (kind: Plan['class']): readonly Fault[] =>
   plans.filter((plan) => plan.class === kind).flatMap(({ steps }) => steps.map(({ fault }) => fault))
@@ -19,13 +22,13 @@ it('a seed always makes the same plan, and another one a different plan', () => 
 })
 
 it('the classes take turns, so that any few seeds in a row have all of them', () => {
-  for (const first of [0, 17, 123_456].map((offset) => FIRST_SEED_OF_ALL_CLASSES + offset)) {
+  for (const first of [0, 17, 123_456]) {
     expect(new Set(CLASSES.map((_, index) => classOf(first + index)))).toEqual(new Set(CLASSES))
   }
 })
 
 it('steps are in the order of their times, and over before the schedule is', () => {
-  for (const { steps, lastsMs } of plans) {
+  for (const { steps, lastsMs } of mixed) {
     const times = steps.map(({ atMs }) => atMs)
     expect(times).toEqual([...times].sort((a, b) => a - b))
     expect(times.at(-1)).toBeLessThan(lastsMs)
@@ -45,7 +48,7 @@ it('a schedule of replicas leaves masters alone', () => {
 })
 
 it('failovers meet in the same second, and come in the wake of each other', () => {
-  const pauses = plans.flatMap(({ steps }) => {
+  const pauses = mixed.flatMap(({ steps }) => {
     const times = steps.filter(({ fault }) => /over$/.test(fault.kind)).map(({ atMs }) => atMs)
     return times.slice(1).map((time, index) => time - (times[index] as number))
   })
@@ -57,16 +60,8 @@ it('a plan is printed with a line for each fault', () => {
   for (const plan of plans.slice(0, 50)) expect(describePlan(plan)).toHaveLength(2 + plan.steps.length)
 })
 
-it('the seeds 1 to 1000 have the plans that 8d0a972 drew for them', () => {
-  expect(createHash('sha256').update(JSON.stringify(plans)).digest('hex')).toBe(
-    'db91b54ae9434c556bfff055018bbc75ef25080e59bf6a830a2cb3054111d284',
-  )
-})
-
 it('a healthy schedule stresses only the client, and settles the cluster between its failovers', () => {
-  const healthy = plans
-    .map(({ seed }) => drawPlan(FIRST_SEED_OF_ALL_CLASSES + seed))
-    .filter((plan) => plan.class === 'healthy')
+  const healthy = plans.filter((plan) => plan.class === 'healthy')
   const faults = healthy.flatMap(({ steps }) => steps.map(({ fault }) => fault))
   expect(new Set(faults.map(({ kind }) => kind))).toEqual(
     new Set(['failover', 'switchover', 'settle', 'block', 'freeze', 'busy', 'slow-script', 'batch']),
@@ -82,23 +77,19 @@ it('a healthy schedule stresses only the client, and settles the cluster between
   }
 })
 
-it('lossy schedules are valid, with and without an append-only file, and smaller seeds have none', () => {
-  const lossy = plans
-    .map(({ seed }) => drawPlan(FIRST_SEED_OF_ALL_CLASSES + seed))
-    .filter((plan) => plan.class === 'lossy')
+it('lossy schedules are valid, with and without an append-only file', () => {
+  const lossy = plans.filter((plan) => plan.class === 'lossy')
   for (const plan of lossy) expect(checkPlan(plan, 'The plan')).toEqual(plan)
   expect(new Set(lossy.map(({ cluster }) => cluster.persists)).size).toBe(2)
-  expect([10_000_000, 10_000_001, 19_999_999].map(classOf)).toEqual(['hostile', 'healthy', 'replicas'])
 })
 
-it('isolated schedules are valid, and most new seeds have the lease', () => {
-  const newer = plans.map(({ seed }) => drawPlan(FIRST_SEED_OF_ALL_CLASSES + seed))
-  const isolated = newer.filter((plan) => plan.class === 'isolated')
+it('isolated schedules are valid, and most seeds have the lease', () => {
+  const isolated = plans.filter((plan) => plan.class === 'isolated')
   for (const plan of isolated) expect(checkPlan(plan, 'The plan')).toEqual(plan)
   const sides = isolated.map(({ steps }) => new Set(steps.flatMap(({ fault }) => ('one' in fault ? fault.one : []))))
   expect(sides).toContainEqual(new Set(['master', 'client']))
   expect(sides).toContainEqual(new Set(['master', 'client', 'replica-0', 'sentinel-0']))
-  const byIsolation = Map.groupBy(newer, ({ client }) => client.failover.isolation)
+  const byIsolation = Map.groupBy(plans, ({ client }) => client.failover.isolation)
   expect(byIsolation.size).toBe(3)
   expect(byIsolation.get('lease')?.length).toBeGreaterThan(600)
 })

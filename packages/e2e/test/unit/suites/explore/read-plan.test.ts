@@ -25,15 +25,12 @@ const PLAN = {
 const withFault = (fault: unknown) => ({ ...PLAN, steps: [{ atMs: 500, fault }] })
 const block = { kind: 'block', forMs: 1 }
 
-test.each([drawPlan, (seed: number) => drawPlanWithHooks(30_000_000 + seed)])(
-  'every plan that is drawn is valid: %#',
-  (draw) => {
-    for (let seed = 1; seed <= 1000; seed++) {
-      const plan = JSON.parse(JSON.stringify(draw(seed)))
-      expect(checkPlan(plan, 'plan.json')).toBe(plan)
-    }
-  },
-)
+test.each([drawPlan, drawPlanWithHooks])('every plan that is drawn is valid: %#', (draw) => {
+  for (let seed = 1; seed <= 1000; seed++) {
+    const plan = JSON.parse(JSON.stringify(draw(seed)))
+    expect(checkPlan(plan, 'plan.json')).toBe(plan)
+  }
+})
 
 test.each([
   [5, 'expected the content to be Object, got 5'],
