@@ -15,6 +15,7 @@ import { inexact, lossReportsIn, overstated, unreported } from './loss-rules/rep
 import { isDueToSlowTurns } from './loss-rules/slow-turns.js'
 import { lossWindows } from './loss-rules/windows.js'
 import { droppedWithoutFault, isWithin, outsideWindows, unmetPreconditions } from './loss-rules/within-windows.js'
+import { withoutMajority } from './majority.js'
 import { lateCopiesIn, messages, missedMessages } from './messages.js'
 import { clusterFaultsIn, writesPerSecondIn } from './precision.js'
 import { healthy, unhealed } from './recovery.js'
@@ -49,6 +50,7 @@ export const judge = (recording: Recording): ScheduleVerdict => {
     ...durable?.rules,
     losses: cluster ? [...(wasSlow ? [] : outside), ...dropped] : [],
     falseSuccesses: falseSuccesses(recording, missing),
+    withoutMajority: withoutMajority(recording),
     unreported: cluster ? unreported(recording, missing) : [],
     overstated: overstated(recording),
     inexact: inexact(recording),

@@ -27,6 +27,7 @@ export type RuleId =
   | 'stalledMasters'
   | 'losses'
   | 'falseSuccesses'
+  | 'withoutMajority'
   | 'unreported'
   | 'overstated'
   | 'inexact'

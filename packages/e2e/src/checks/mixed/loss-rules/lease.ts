@@ -48,7 +48,7 @@ const periodsOf = (recording: Recording, node: string): readonly { readonly at: 
 }
 
 /** Reads and messages leave nothing in the data, and a blocking command may return without having changed it. */
-const isWrite = ({ traffic, value }: Acknowledged): boolean => value !== '' && traffic !== 'publish'
+export const isWrite = ({ traffic, value }: Acknowledged): boolean => value !== '' && traffic !== 'publish'
 
 const firstReply = (recording: Recording, node: string, since: number): number =>
   recording.calls
