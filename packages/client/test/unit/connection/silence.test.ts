@@ -1,7 +1,13 @@
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, vi } from 'vitest'
+import type { TopologyConnector } from '../../../src/connection/connector.js'
 import { checkLiveness, judgeListed, type Silence } from '../../../src/connection/liveness.js'
-import { hasProgressed } from '../../../src/connection/silence-guard.js'
+import { hasProgressed, SilenceGuard } from '../../../src/connection/silence-guard.js'
+import { FAILOVER, TIMING } from '../../../src/options/defaults.js'
 import { UserPermissions } from '../../../src/server/permissions.js'
+import { MasterFacts } from '../../../src/topology/master-facts.js'
+import { settle } from '../delivery/deliver.js'
+import { command, FakeRedis } from '../delivery/fake.js'
+import { ManualClock } from '../delivery/manual-clock.js'
 
 describe('progress on a connection', () => {
   const before = { received: 10, unsent: 0 }
@@ -55,4 +61,25 @@ describe("the server's view of a silent connection", () => {
     const ask = async () => ({ runId: 'b', replies: [line({ flags: 'b' })] })
     expect(await checkLiveness(SILENCE, ask, () => 0, new UserPermissions())).toBe('dead')
   })
+})
+
+it.each([
+  ['is replaced if the server answers another one', { replies: [0] }, 1],
+  ['is kept if the server is frozen', undefined, 0],
+])('a connection without a reply gets a keepalive, and %s', async (_, inspection, drops) => {
+  const [clock, redis, timing] = [new ManualClock(), new FakeRedis(), TIMING.resolve(undefined)]
+  const facts = new MasterFacts(FAILOVER.resolve(undefined), clock)
+  const watch = { facts, inspector: { ask: async () => inspection }, refresh() {}, withLatency: (ms: number) => ms }
+  const spies = { drop: vi.fn(), writeDirectly: vi.fn() }
+  const fake = { ...spies, watch, access: { watch, settings: {} }, target: { host: 'master', port: 6379 } }
+  const connector = fake as unknown as TopologyConnector
+  new SilenceGuard({ redis: redis.adapter, connector, timing, clock, ping: () => false }).status('connect')
+  redis.commandQueue.push({ command: command('incr a') })
+  const elapse = async (ms: number): Promise<void> => {
+    for (let left = ms; left > 0; left -= 100) await settle().then(() => clock.advance(100))
+  }
+  await elapse(timing.silenceTimeoutMs)
+  expect([spies.writeDirectly.mock.calls.length, spies.drop.mock.calls.length]).toEqual([1, 0])
+  await elapse(3 * timing.heartbeatIntervalMs)
+  expect(spies.drop).toHaveBeenCalledTimes(drops)
 })

@@ -121,6 +121,21 @@ describe('a reply to a write during the fence', () => {
     expect(rig.connector.watch.listeners.size).toBe(0)
   })
 
+  it('is delivered when an overdue failover is called off, although a later write has no reply yet', async () => {
+    const rig = failingOver(undefined, { unreadMs: 65 })
+    const commands = rig.issue('incr a', 'incr b')
+    rig.fence()
+    await rig.reply(1)
+    rig.connector.watch.isOverdue = true
+    rig.topologyChanged()
+    await rig.elapse(10)
+    expect(await resultsOf(commands)).toEqual(['pending', 'pending'])
+    rig.connector.watch.isOverdue = false
+    rig.fence(false)
+    await rig.elapse(10)
+    expect(await resultsOf(commands)).toEqual([1, 'pending'])
+  })
+
   it('is uncertain once the client has ended, even if the old master is frozen', async () => {
     const { connector, delivery, redis, issue, fence, reply, lose } = failingOver(undefined, { unreadMs: 65 })
     const commands = issue('incr a')
