@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { Write } from '../simulation/client/write.js'
 import { VirtualTime } from '../simulation/world/virtual-time.js'
 import { deliver, settle } from './deliver.js'
+import { Write } from './write.js'
 
 /** A client with one write in flight, on a connection to a node that is about to be left. */
 const leaving = (fenceTimeoutMs = 2000) => {

@@ -6,10 +6,10 @@ import { HeldLimit } from '../../../src/delivery/held-limit.js'
 import { mayHaveRun, record } from '../../../src/delivery/history.js'
 import { UNTRACKED } from '../../../src/delivery/options.js'
 import { FAILOVER } from '../../../src/options/defaults.js'
-import { Write } from '../simulation/client/write.js'
 import { VirtualTime } from '../simulation/world/virtual-time.js'
 import { FakeRedis, table } from './fake.js'
 import { CALM } from './place.js'
+import { Write } from './write.js'
 
 /** A gate that refuses writes, because less than a majority of the sentinels is heard. */
 const refusing = () => {

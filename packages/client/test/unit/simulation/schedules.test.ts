@@ -38,10 +38,6 @@ const playAll = () => {
     expect(verdicts.filter(({ isDecided }) => !isDecided).length, 'sentinels that disagree').toBeLessThan(often)
   })
 
-  it('a failover that is called off after its limit releases the writes behind a late reply', async () => {
-    expect((await simulate(9927)).violation).toBeUndefined()
-  })
-
   it('a seed plays the same schedule again', async () => {
     for (const seed of [1, 2, 3]) expect((await play(seed)).trace).toEqual((await play(seed)).trace)
   })

@@ -1,7 +1,9 @@
 import { type Address, sameAddress } from '../../../../src/base/address.js'
-import type { Delivery } from '../../../../src/delivery/delivery.js'
+import { TopologyConnector } from '../../../../src/connection/connector.js'
 import { TIMING } from '../../../../src/options/defaults.js'
-import type { Failover, Resend } from '../../../../src/options/types.js'
+import type { Failover } from '../../../../src/options/types.js'
+import type { PooledRedis } from '../../../../src/pool/connection.js'
+import { ConnectionFactory, type PoolSurroundings } from '../../../../src/pool/factory.js'
 import type { MasterWatch } from '../../../../src/topology/master-watch.js'
 import type { World } from '../../../../src/topology/surroundings.js'
 import { Watcher } from '../../../../src/topology/watcher.js'
@@ -12,17 +14,16 @@ import type { Network } from '../world/network.js'
 import type { Process } from '../world/process.js'
 import type { Random } from '../world/random.js'
 import type { Trace } from '../world/trace.js'
-import { Commands } from './commands.js'
 import { dialling } from './dialling.js'
+import { MasterConnection } from './master-connection.js'
 import { Overheard } from './overheard.js'
-import { OwnConnector } from './own-connector.js'
 import { SentinelLine } from './sentinel-line.js'
-import { Write } from './write.js'
 
 export interface ClientSettings {
   readonly failover: Failover
-  readonly resend: Resend
   readonly downAfterMs: number
+  /** Whether anything happens besides planned failovers and stalls of the clients. */
+  readonly hasFaults: boolean
 }
 
 export interface ClientSurroundings {
@@ -36,16 +37,14 @@ export interface ClientSurroundings {
 
 const CONNECT_TIMEOUT_MS = 2000
 
-/** One program with one client: writes, one after the other, whatever becomes of them. */
+/** One process with the client's watch over the sentinels, and a connection that follows it. */
 export class Client {
   readonly process: Process
   readonly settings: ClientSettings
   readonly topology: Overheard
   readonly watch: MasterWatch
-  readonly commands: Commands
-  readonly connector: OwnConnector
-  readonly delivery: Delivery
-  readonly writes: Write[] = []
+  readonly connection: MasterConnection
+  readonly #pool: ConnectionFactory
   readonly #surroundings: ClientSurroundings
   readonly #judge: Judge
   readonly #watcher: Watcher
@@ -67,51 +66,25 @@ export class Client {
     this.#watcher = this.#createWatcher()
     this.#watcher.allowConnecting(CONNECT_TIMEOUT_MS)
     this.watch = this.#watcher.master(MASTER_NAME, settings.failover)
-    const gateMayHaveMoved = () => this.#judge?.gateMayHaveMoved()
-    this.commands = new Commands(process, {
-      issued: (write, node, connection) => {
-        // The proof for a late reply opens the gate from a promise, which no other hook sees.
-        gateMayHaveMoved()
-        this.#judge.issued(write, node, connection)
-      },
-      refused: (write) => {
-        this.#judge.refused(write)
-        this.connector.refused()
-      },
-      entered: gateMayHaveMoved,
-    })
     const { clock } = process
-    this.connector = new OwnConnector(
-      this.#watcher,
-      {
-        masterName: MASTER_NAME,
-        role: 'master',
-        failover: settings.failover,
-        preferredSlaves: undefined,
-        family: 0,
-        connectTimeoutMs: CONNECT_TIMEOUT_MS,
-        disconnectTimeoutMs: CONNECT_TIMEOUT_MS,
-        roleTimeoutMs: TIMING.resolve(undefined).roleTimeoutMs,
-        joining: 'nothing',
-        secrets: () => ({}),
-        clock,
-        random: () => random.next(),
-        dial: dialling(process, network, nodes),
-      },
-      {
-        gateMayHaveMoved,
-        leftTheRightOne: () => this.#judge.leftTheRightOne(),
-      },
-    )
-    this.commands.start(this.connector, settings, {
-      now: () => process.clock.now(),
-      after: (ms, task) =>
-        process.clock.after(ms, () => {
-          task()
-          this.#judge.gateMayHaveMoved()
-        }),
+    const connector = new TopologyConnector(this.#watcher, {
+      masterName: MASTER_NAME,
+      role: 'master',
+      failover: settings.failover,
+      preferredSlaves: undefined,
+      family: 0,
+      connectTimeoutMs: CONNECT_TIMEOUT_MS,
+      disconnectTimeoutMs: CONNECT_TIMEOUT_MS,
+      roleTimeoutMs: TIMING.resolve(undefined).roleTimeoutMs,
+      joining: undefined,
+      secrets: () => ({}),
+      clock,
+      random: () => random.next(),
+      dial: dialling(process, network, nodes),
     })
-    this.delivery = this.commands.delivery
+    this.connection = new MasterConnection(connector, clock)
+    const pace = { clock, withLatency: this.watch.withLatency }
+    this.#pool = new ConnectionFactory(pace as PoolSurroundings, new AbortController().signal, () => {})
     this.#judge = createJudge(this)
   }
 
@@ -124,6 +97,10 @@ export class Client {
     )
   }
 
+  get newestMaster(): DataNode {
+    return this.#surroundings.nodes.reduce((newest, node) => (node.tenure > newest.tenure ? node : newest))
+  }
+
   /** The node that is in truth behind an address. */
   nodeAt(address: Address | undefined): DataNode | undefined {
     return this.#surroundings.nodes.find((node) => sameAddress(node.address, address))
@@ -133,14 +110,12 @@ export class Client {
     return this.#judge.tally
   }
 
-  start(): void {
-    void this.commands.connect()
-  }
-
-  write(id: number, name: Write['name']): void {
-    const write = new Write(id, name)
-    this.writes.push(write)
-    this.commands.sendCommand(write)
+  /** Does what a program would do before a write: it looks at the watch, and asks whether its pool may lend the connection. */
+  async sample(): Promise<void> {
+    this.#judge.sampled()
+    const { connection } = this
+    if (connection.status === 'ready' && (await this.#pool.validate(connection as unknown as PooledRedis)))
+      this.#judge.lent()
   }
 
   #createWatcher(): Watcher {

@@ -6,7 +6,7 @@ import type { Network } from '../world/network.js'
 import type { Process } from '../world/process.js'
 import { NodeSocket } from './node-socket.js'
 
-/** Opens connections to data nodes through the network of the simulation. */
+/** Opens connections to data nodes through the model's network. */
 export const dialling =
   (process: Process, network: Network, nodes: readonly DataNode[]): typeof dial =>
   (target, { signal }) =>

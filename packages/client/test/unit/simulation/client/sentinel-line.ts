@@ -5,7 +5,7 @@ import type { Connection } from '../world/connection.js'
 import type { Network } from '../world/network.js'
 import type { Process } from '../world/process.js'
 
-/** One connection to a sentinel through the network of the simulation, in the place of an ioredis client. */
+/** One connection to a sentinel through the model's network, in the place of an ioredis client. */
 export class SentinelLine implements SentinelClient {
   readonly #client: Process
   readonly #sentinel: Sentinel

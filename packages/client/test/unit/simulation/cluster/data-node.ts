@@ -19,7 +19,7 @@ export interface Info {
 const RECONNECT_MS = 1000
 const START_MS = 200
 
-/** A Redis server: a log of writes, replicated to whoever follows, after they were answered. */
+/** A Redis server: a role and a replication offset, without any data. */
 export class DataNode {
   readonly process: Process
   readonly address: Address
@@ -32,9 +32,7 @@ export class DataNode {
   #source: Connection | undefined
   /** Counts what it was made to follow: what an earlier attempt to connect leads to is of no interest. */
   #turn = 0
-  log: number[] = []
-  /** What it has ever executed itself, in its log or lost since. */
-  readonly executed = new Set<number>()
+  #offset = 0
   /** When it became master last. */
   tenure = 0
   /** Whether it was a replica until then, and not started as a master. */
@@ -58,13 +56,13 @@ export class DataNode {
 
   get info(): Info {
     const role = this.#role
-    const told = { offset: this.log.length, runId: `${this.process.name}_${this.#starts}` }
+    const told = { offset: this.#offset, runId: `${this.process.name}_${this.#starts}` }
     return role.type === 'master'
       ? { role: 'master', of: undefined, isLinked: true, ...told }
       : { role: 'replica', of: role.of, isLinked: role.isLinked, ...told }
   }
 
-  /** The histories that its log is from. */
+  /** The histories that its offset is from. */
   get histories() {
     return { present: this.#history, former: this.#former }
   }
@@ -73,28 +71,23 @@ export class DataNode {
     this.#clients.add(client)
   }
 
-  /** A write as it comes in on a connection. */
-  write(id: number, reply: (refusal: string | undefined) => void): void {
-    if (this.#role.type !== 'master') {
-      reply("READONLY You can't write against a read only replica.")
-      return
-    }
-    this.log.push(id)
-    this.executed.add(id)
+  /** Raises a master's offset, as a write would. Its replicas follow when the news has reached them. */
+  advance(): void {
+    if (!this.isMaster || !this.process.isRunning) return
+    this.#offset++
     for (const [follower, link] of this.#followers) {
       if (!link.isOpen) this.#followers.delete(follower)
-      else link.toClient(() => follower.log.push(id))
+      else link.toClient(() => follower.#offset++)
     }
-    reply(undefined)
   }
 
   /** SLAVEOF NO ONE, and CLIENT KILL TYPE normal, as Sentinel sends them. */
   promote(): void {
-    if (this.#trace.isKept) this.#trace.note(this.process.name, `is master now, ${this.log.length} writes in its log`)
+    if (this.#trace.isKept) this.#trace.note(this.process.name, `is master now, at offset ${this.#offset}`)
     if (this.#role.type === 'replica') {
       this.#leaveSource()
       this.wasPromoted = true
-      this.#becomeMaster({ history: this.#history, end: this.log.length + 1 })
+      this.#becomeMaster({ history: this.#history, end: this.#offset + 1 })
     }
     this.#kill()
   }
@@ -109,7 +102,7 @@ export class DataNode {
     this.#connect(master)
   }
 
-  /** After a restart: with the role and the log that it had. */
+  /** After a restart: with the role and the offset that it had. */
   started(): void {
     this.#starts++
     this.#followers.clear()
@@ -122,9 +115,9 @@ export class DataNode {
     this.#starts++
     this.#followers.clear()
     this.#leaveSource()
-    this.log = this.log.slice(0, this.log.length / 2)
+    this.#offset >>= 1
     this.wasPromoted = false
-    this.#becomeMaster({ history: this.#history, end: this.log.length + 1 })
+    this.#becomeMaster({ history: this.#history, end: this.#offset + 1 })
   }
 
   #becomeMaster(former: { readonly history: string; readonly end: number }): void {
@@ -174,10 +167,10 @@ export class DataNode {
 
   #feed(follower: DataNode, link: Connection, role: Extract<DataRole, { type: 'replica' }>): void {
     if (!link.isOpen) return
-    const snapshot = this.log.slice()
+    const offset = this.#offset
     this.#followers.set(follower, link)
     link.toClient(() => {
-      follower.log = snapshot
+      follower.#offset = offset
       follower.#history = this.#history
       role.isLinked = true
     })

@@ -4,9 +4,9 @@ import type { DataNode } from './data-node.js'
 const SOFTWARE = 'redis_version:simulated'
 
 // Known from the start: the first schedule that asked for it would not be the same when it is played again.
-await commandTables.learn(SOFTWARE, async () => ['set', 'incr'].map((name) => [name, -2, ['write']]))
+await commandTables.learn(SOFTWARE, async () => [['set', -2, ['write']]])
 
-/** What a node says of itself in a section of INFO; an entry of its log is a byte. */
+/** What a node says of itself in a section of INFO. */
 const sectionOf = ({ info, histories: { present, former } }: DataNode, section: string | undefined): string => {
   const { role, isLinked, offset, runId } = info
   switch (section) {

@@ -1,6 +1,3 @@
-import { Changeover } from '../../../../src/delivery/changeover.js'
-import type { GateInput } from '../../../../src/delivery/failover.js'
-import { Gate, Held, type HeldItem } from '../../../../src/delivery/gate.js'
 import { observe } from '../../../../src/topology/observe.js'
 import type { TopologyState } from '../../../../src/topology/state.js'
 import type { World } from '../../../../src/topology/surroundings.js'
@@ -10,40 +7,16 @@ export interface Defect {
   readonly name: string
   /** The invariants that are broken by it, any of which is a find. */
   readonly breaks: readonly string[]
-  readonly observe?: World['observe']
-  /** Puts something wrong in the place of a method. The returned function takes it out again. */
-  readonly plant?: () => () => void
-}
-
-const replace = <T extends object, K extends keyof T>(target: T, name: K, method: T[K]): (() => void) => {
-  const original = target[name]
-  target[name] = method
-  return () => {
-    target[name] = original
-  }
+  readonly observe: World['observe']
 }
 
 const looksAgain = (time: number | undefined): number | undefined =>
   time === Number.POSITIVE_INFINITY ? undefined : time
 
-const withInput = (change: (input: GateInput) => GateInput) => () => {
-  const { update } = Gate.prototype
-  return replace(Gate.prototype, 'update', function (this: Gate, input: GateInput) {
-    update.call(this, change(input))
-  })
-}
-
-/** Late replies are withheld, which would hide a write that has gone to a replaced master. */
-const trustingLateReplies = () => {
-  const original = Object.getOwnPropertyDescriptor(Changeover.prototype, 'replyTiming') as PropertyDescriptor
-  Object.defineProperty(Changeover.prototype, 'replyTiming', { ...original, get: () => 'steady' })
-  return () => void Object.defineProperty(Changeover.prototype, 'replyTiming', original)
-}
-
 export const DEFECTS: readonly Defect[] = [
   {
     name: 'there is no fence',
-    breaks: ['a planned failover loses nothing'],
+    breaks: ['a planned failover fences the old master'],
     observe: (...args) => {
       const outcome = observe(...args)
       return { ...outcome, state: { ...outcome.state, fence: { type: 'open' } } }
@@ -51,16 +24,15 @@ export const DEFECTS: readonly Defect[] = [
   },
   {
     name: 'a fence has no bound',
-    breaks: ['a fence ends', 'a held write is sent or rejected within the bound'],
+    breaks: ['a fence ends'],
     observe: (state, observation, now, policy) => {
       const outcome = observe(state, observation, now, { ...policy, fenceTimeoutMs: Number.POSITIVE_INFINITY })
       return { ...outcome, lookAgainAt: looksAgain(outcome.lookAgainAt) }
     },
   },
   {
-    name: 'a program that has stood still sends what was held before it has heard the news',
-    breaks: ['a planned failover loses nothing'],
-    plant: trustingLateReplies,
+    name: 'a process that has stood still opens its fence before it has heard the news',
+    breaks: ['a planned failover fences the old master'],
     observe: (state, observation, now, policy) => {
       const { fence } = state
       const hasted = fence.type === 'closed' ? { ...fence, stage: 'put-off' as const } : fence
@@ -125,48 +97,5 @@ export const DEFECTS: readonly Defect[] = [
       const phase = { type: 'failing-over', since: now, until: now + 1, reason: 'requested', choices } as const
       return observe({ ...state, phase }, observation, now, policy)
     },
-  },
-  {
-    name: 'what was held leaves in the wrong order',
-    breaks: ['writes leave in the order in which they were issued'],
-    plant: () => {
-      const { take } = Held.prototype
-      return replace(Held.prototype, 'take', function (this: Held): HeldItem[] {
-        return take.call(this).reverse()
-      })
-    },
-  },
-  {
-    name: 'what was held leaves twice',
-    breaks: ['no write leaves twice'],
-    plant: () => {
-      const { take } = Held.prototype
-      return replace(Held.prototype, 'take', function (this: Held): HeldItem[] {
-        return take.call(this).flatMap((item) => [item, item])
-      })
-    },
-  },
-  {
-    name: 'what was held is forgotten',
-    breaks: ['no write is dropped', 'a held write is sent or rejected within the bound'],
-    plant: () => {
-      const { take } = Held.prototype
-      return replace(Held.prototype, 'take', function (this: Held): HeldItem[] {
-        return take.call(this).slice(1)
-      })
-    },
-  },
-  {
-    name: 'a master that is being left is still written to',
-    breaks: ['writes go to the master that is believed'],
-    plant: withInput((input) => ({
-      ...input,
-      connection: input.connection === 'wrong' ? 'right' : input.connection,
-    })),
-  },
-  {
-    name: 'a client does not mind being cut off',
-    breaks: ["with isolation: 'fence' no write is issued without a majority"],
-    plant: withInput((input) => ({ ...input, quorum: 'held' })),
   },
 ]

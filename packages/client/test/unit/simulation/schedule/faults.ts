@@ -106,7 +106,7 @@ const stall = (world: World, process: Process, longestMs: number): void => {
   world.time.after(forMs, () => process.thaw())
 }
 
-/** Stops programs while their writes wait for a promotion, often for longer than `fenceTimeoutMs`. */
+/** Stops clients while they wait for a promotion, often for longer than `fenceTimeoutMs`. */
 const stallWhileFenced = (world: World): void => {
   const { time, sentinels, clients } = world
   for (const sentinel of sentinels) {

@@ -1,4 +1,4 @@
-import type { Failover, Resend } from '../../../../src/options/types.js'
+import type { Failover } from '../../../../src/options/types.js'
 import type { SentinelSettings } from '../cluster/sentinel-state.js'
 import type { Latency } from '../world/network.js'
 import type { Random } from '../world/random.js'
@@ -10,9 +10,9 @@ export interface Plan {
   readonly latency: Latency
   readonly sentinel: SentinelSettings
   readonly syncMs: number
-  readonly writeEveryMs: number
+  readonly sampleEveryMs: number
   /** What each of the clients was told. */
-  readonly clients: ReadonlyArray<{ readonly failover: Failover; readonly resend: Resend }>
+  readonly clients: readonly Failover[]
   /** From then on everything works again. */
   readonly faultsEndAt: number
 }
@@ -49,11 +49,8 @@ export const draw = (random: Random): Plan => {
     },
     // Somebody who asks for a failover sees to it that the replicas have caught up.
     syncMs: kind === 'planned' ? 20 : random.pick([1, 50, 500, 3000]),
-    writeEveryMs: random.between(20, 120),
-    clients: [0, 1].map(() => ({
-      failover: failover(random, kind),
-      resend: random.pick<Resend>(['safe', 'safe', 'all', 'none']),
-    })),
+    sampleEveryMs: random.between(20, 120),
+    clients: [0, 1].map(() => failover(random, kind)),
     faultsEndAt: kind === 'planned' ? random.between(2000, 6000) : random.between(4000, 12_000),
   }
 }

@@ -1,10 +1,8 @@
 import { sameAddress } from '../../../../src/base/address.js'
 import { observe as decide } from '../../../../src/topology/observe.js'
-import type { PoolProgram } from '../client/pool-program.js'
 import type { DataNode } from '../cluster/data-node.js'
 import type { Violation } from '../judge/violations.js'
 import { plant } from './faults.js'
-import { checkLosses, checkOutcomes } from './verdicts.js'
 import { World } from './world.js'
 
 export interface Verdict {
@@ -22,13 +20,12 @@ export const RECOVERY_BOUND_MS = 20_000
 /** Two failovers that have to wait for one another, with time to elect. */
 const DECISION_LIMIT_MS = 90_000
 const LOOK_EVERY_MS = 250
-const CLOSING_LIMIT_MS = 1000
 
 /** Plays one schedule. The same seed plays the same one. */
 export const simulate = async (seed: number, { observe = decide, isTraced = false } = {}): Promise<Verdict> => {
   const world = new World(seed, observe, isTraced)
   plant(world)
-  const { time, violations, clients, pool } = world
+  const { time, violations, clients } = world
   let state = 'running' as 'running' | 'decided' | 'undecided'
   let agreedSince: number | undefined
   const look = () => {
@@ -37,18 +34,12 @@ export const simulate = async (seed: number, { observe = decide, isTraced = fals
     agreedSince = master && world.faultsAreOver ? (agreedSince ?? now) : undefined
     if (master && agreedSince !== undefined && now >= agreedSince + LOOK_EVERY_MS) {
       const astray = clients.find((client) => !hasArrived(client, master))
-      const isServed = pool === undefined || pool.servedAt > agreedSince
-      if (astray === undefined && isServed) {
+      if (astray === undefined) {
         state = 'decided'
         return
       }
-      const isLate = now > agreedSince + RECOVERY_BOUND_MS
-      if (isLate && !isServed)
-        violations.add('a pool lends again after a failover', `not within ${RECOVERY_BOUND_MS} ms`)
-      if (isLate && astray) {
+      if (now > agreedSince + RECOVERY_BOUND_MS) {
         const { name } = astray.process
-        const forgotten = forgottenWrite(astray)
-        if (forgotten) violations.add('no write is dropped', `${name} has forgotten #${forgotten.id}`)
         violations.add('clients find the master', `${name} does not, ${RECOVERY_BOUND_MS} ms after the sentinels agree`)
       }
     }
@@ -63,10 +54,6 @@ export const simulate = async (seed: number, { observe = decide, isTraced = fals
     if (world.isClientsTurn) await promises()
     world.isClientsTurn = false
   }
-  const master = agreedMaster(world)
-  if (state === 'decided' && master) checkLosses(world, master)
-  checkOutcomes(world)
-  if (pool) await closePool(pool, world)
   Error.stackTraceLimit = stackTraceLimit
   return {
     seed,
@@ -75,18 +62,6 @@ export const simulate = async (seed: number, { observe = decide, isTraced = fals
     isDecided: state === 'decided',
     tally: clients.map((client) => client.tally),
   }
-}
-
-/** Also because timers of generic-pool's would keep the world for ever. */
-const closePool = async (pool: PoolProgram, { time, violations }: World): Promise<void> => {
-  let isClosed = false
-  void pool.close().then(() => {
-    isClosed = true
-  })
-  const limit = time.now() + CLOSING_LIMIT_MS
-  await promises()
-  while (!isClosed && time.now() < limit && time.step()) await promises()
-  if (!isClosed) violations.add('a pool that is closed ends', `not within ${CLOSING_LIMIT_MS} ms`)
 }
 
 export const play = (seed: number): Promise<Verdict> => simulate(seed, { isTraced: true })
@@ -109,17 +84,9 @@ const agreedMaster = ({ sentinels }: World): DataNode | undefined => {
 
 type Client = World['clients'][number]
 
-const hasArrived = (
-  { topology, watch, connector, commands, delivery, writes }: Client,
-  { address }: DataNode,
-): boolean =>
+const hasArrived = ({ topology, watch, connection }: Client, { address }: DataNode): boolean =>
   topology.state.belief?.type === 'confirmed' &&
   sameAddress(watch.master, address) &&
-  connector.leadsTo === 'right' &&
-  commands.status === 'ready' &&
-  !delivery.gate.isClosed &&
-  writes.slice(0, -20).every((write) => write.isSettled)
-
-/** A write that is not settled, although nothing holds it back any more and nobody has it. */
-const forgottenWrite = ({ commands, delivery, writes }: Client) =>
-  delivery.gate.isClosed ? undefined : writes.find((write) => !write.isSettled && !commands.has(write))
+  connection.isFit &&
+  !watch.isFenced &&
+  !watch.isIsolated

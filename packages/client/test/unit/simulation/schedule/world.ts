@@ -1,6 +1,5 @@
 import type { World as Surroundings } from '../../../../src/topology/surroundings.js'
 import { Client } from '../client/client.js'
-import { PoolProgram } from '../client/pool-program.js'
 import { DataNode } from '../cluster/data-node.js'
 import { Sentinel } from '../cluster/sentinel.js'
 import { Judge } from '../judge/judge.js'
@@ -22,8 +21,6 @@ export class World {
   readonly nodes: readonly DataNode[]
   readonly sentinels: readonly Sentinel[]
   readonly clients: readonly Client[]
-  /** In one schedule of ten: it costs as much as a client. */
-  readonly pool: PoolProgram | undefined
   readonly violations = new Violations()
   /** Whether a client has had something to do in this step, and promises may have to settle. */
   isClientsTurn = false
@@ -53,32 +50,31 @@ export class World {
     const { downAfterMs } = plan.sentinel
     const around = { network, random, trace, observe, sentinels: this.sentinels, nodes: this.nodes }
     this.clients = plan.clients.map(
-      (told, index) =>
+      (failover, index) =>
         new Client(
           new Process('ab'.charAt(index), time, () => {
             this.isClientsTurn = true
           }),
-          { ...told, downAfterMs },
+          { failover, downAfterMs, hasFaults: plan.kind === 'faults' },
           around,
           (client) => new Judge(client, this.violations, trace),
         ),
     )
-    this.clients.forEach((client, index) => {
-      client.start()
-      this.#write(client, index * 1_000_000)
-    })
-    const [client] = this.clients
-    this.pool = client && seed % 10 === 0 ? new PoolProgram(client, random, this.violations) : undefined
+    for (const client of this.clients) {
+      void client.connection.connect()
+      this.#sample(client)
+    }
   }
 
   get faultsAreOver(): boolean {
     return this.time.now() >= this.plan.faultsEndAt
   }
 
-  /** A program that goes on writing, more slowly once nothing goes wrong any more. */
-  #write(client: Client, id: number): void {
-    client.write(id, this.random.chance(0.5) ? 'set' : 'incr')
-    const pause = this.plan.writeEveryMs * this.random.between(0.5, 1.5) * (this.faultsAreOver ? 6 : 1)
-    client.process.clock.after(pause, () => this.#write(client, id + 1))
+  /** Samples a client again and again, less often once nothing goes wrong any more. Its master's offset grows meanwhile. */
+  #sample(client: Client): void {
+    void client.sample()
+    client.nodeAt(client.watch.master)?.advance()
+    const pause = this.plan.sampleEveryMs * this.random.between(0.5, 1.5) * (this.faultsAreOver ? 6 : 1)
+    client.process.clock.after(pause, () => this.#sample(client))
   }
 }

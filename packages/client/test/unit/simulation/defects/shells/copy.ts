@@ -17,7 +17,7 @@ export const plantedText = async ({ file, replace, by }: Defect): Promise<string
   return pieces.join(by)
 }
 
-/** Copies the client and its unit tests, plants a defect there, and hands that copy's simulation to `use`. */
+/** Copies the client and its unit tests, plants a defect there, and hands that copy's model to `use`. */
 export const withDefect = async <T>(defect: Defect, use: (play: typeof simulate) => Promise<T>): Promise<T> => {
   const copy = await mkdtemp(join(tmpdir(), 'switchmaster-shell-'))
   try {

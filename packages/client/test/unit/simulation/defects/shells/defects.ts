@@ -12,14 +12,14 @@ export interface Defect {
 export const DEFECTS: readonly Defect[] = [
   {
     name: 'a link does not pass on whom a sentinel is going to promote',
-    breaks: ['a planned failover loses nothing'],
+    breaks: ['a planned failover fences the old master'],
     file: 'sentinels/link.ts',
     replace: 'if (event) this.#tell(event)',
     by: "if (event && event.type !== 'selected') this.#tell(event)",
   },
   {
     name: 'a link that has fallen silent is kept',
-    breaks: ["with isolation: 'fence' writes end before others can promote"],
+    breaks: ['a client is isolated before others can promote'],
     file: 'sentinels/link.ts',
     replace: 'if (this.#owns(client) && this.#isSilent(silent))',
     by: 'if (false)',
@@ -33,7 +33,7 @@ export const DEFECTS: readonly Defect[] = [
   },
   {
     name: 'a master is not told that a sentinel was lost',
-    breaks: ["with isolation: 'fence' writes end before others can promote"],
+    breaks: ['a client is isolated before others can promote'],
     file: 'topology/watcher.ts',
     replace: 'watch.lost(entry.key)',
     by: '',
@@ -58,31 +58,11 @@ export const DEFECTS: readonly Defect[] = [
     by: "return 'promoted'",
   },
   {
-    name: 'a connector does not pass on what was heard',
-    breaks: [
-      'no write passes a closed fence',
-      "with isolation: 'fence' no write is issued without a majority",
-      'writes go to the master that is believed',
-      'a held write is sent or rejected within the bound',
-    ],
-    file: 'connection/connector.ts',
-    replace: 'this.owner?.reconsider()',
-    by: '',
-  },
-  {
     name: 'a node that does not answer is waited for without a limit',
-    breaks: ['clients find the master', 'a pool lends again after a failover'],
+    breaks: ['clients find the master'],
     file: 'connection/connect-to.ts',
     replace: 'afterReading(settings.clock, ms,',
     by: 'afterReading(settings.clock, 3_600_000,',
-  },
-  {
-    name: 'nobody decides on what was in flight when a connection is lost',
-    // The gate stays as it was, too.
-    breaks: ['no write leaves twice', 'writes go to the master that is believed'],
-    file: 'delivery/delivery.ts',
-    replace: "if (status === 'closing') this.#lost()",
-    by: "if (status === 'closing') return",
   },
   {
     name: 'a pool lends whatever connection it has',

@@ -1,10 +1,9 @@
-import type { Sendable } from '../../../../src/ioredis/command.js'
+import type { Sendable } from '../../../src/ioredis/command.js'
 
 export type Outcome = { readonly type: 'acknowledged' } | { readonly type: 'rejected'; readonly error: Error }
 
 /** One write of a program, and what has become of it. */
 export class Write implements Sendable {
-  readonly id: number
   readonly name: 'set' | 'incr'
   readonly args: readonly [key: string, value: string]
   pipelineIndex: number | undefined
@@ -12,7 +11,6 @@ export class Write implements Sendable {
   #settled: PromiseWithResolvers<void> | undefined
 
   constructor(id: number, name: 'set' | 'incr') {
-    this.id = id
     this.name = name
     this.args = [`key:${id % 5}`, String(id)]
   }
