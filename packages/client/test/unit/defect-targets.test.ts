@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { plantedText } from './simulation/defects/shells/copy.js'
-import { DEFECTS } from './simulation/defects/shells/defects.js'
+import { plantedText } from './topology-model/defects/shells/copy.js'
+import { DEFECTS } from './topology-model/defects/shells/defects.js'
 
 it.each(DEFECTS)("the topology model's defect finds its target: $name", async (defect) => {
   await expect(plantedText(defect)).resolves.toContain(defect.by)

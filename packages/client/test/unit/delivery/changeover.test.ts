@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { VirtualTime } from '../simulation/world/virtual-time.js'
+import { VirtualTime } from '../topology-model/world/virtual-time.js'
 import { deliver, settle } from './deliver.js'
 import { Write } from './write.js'
 

@@ -9,7 +9,7 @@ import type { Position, Sighting } from '../../../src/server/sightings.js'
 import { changeOf } from '../../../src/writes/change.js'
 import { Positions } from '../../../src/writes/positions.js'
 import { compact, cover, divide, type Span, spanAt } from '../../../src/writes/span.js'
-import { Random } from '../simulation/world/random.js'
+import { Random } from '../topology-model/world/random.js'
 
 /** A history is the list of its bytes, of which it had `base` before its offset 0. Each write is one byte with a value of its own. */
 interface History {

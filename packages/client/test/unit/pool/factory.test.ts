@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import type { PooledRedis } from '../../../src/pool/connection.js'
 import { ConnectionFactory } from '../../../src/pool/factory.js'
-import { VirtualTime } from '../simulation/world/virtual-time.js'
+import { VirtualTime } from '../topology-model/world/virtual-time.js'
 
 it('where no connection can be made it tries again later, until the pool closes', async () => {
   const clock = new VirtualTime()

@@ -1,7 +1,7 @@
 import { play, type Verdict } from './simulate.js'
 
 const LAST_LINES = 60
-const WHERE = 'packages/client/test/unit/simulation'
+const WHERE = 'packages/client/test/unit/topology-model'
 
 /** What to read when a schedule has gone wrong: plays it again, and says how to do that by hand. */
 export const explain = async ({ seed }: Verdict): Promise<string> => {

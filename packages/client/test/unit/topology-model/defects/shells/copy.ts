@@ -24,7 +24,7 @@ export const withDefect = async <T>(defect: Defect, use: (play: typeof simulate)
     for (const folder of ['src', TESTS]) await cp(join(CLIENT, folder), join(copy, folder), { recursive: true })
     await symlink(join(CLIENT, 'node_modules'), join(copy, 'node_modules'))
     await writeFile(join(copy, 'src', defect.file), await plantedText(defect))
-    return await use((await import(join(copy, TESTS, 'simulation/schedule/simulate.ts'))).simulate)
+    return await use((await import(join(copy, TESTS, 'topology-model/schedule/simulate.ts'))).simulate)
   } finally {
     await rm(copy, { recursive: true })
   }
