@@ -1,7 +1,7 @@
 import { setImmediate as turn } from 'node:timers/promises'
 import { describe, expect, it } from 'vitest'
 import { explain } from './schedule/explain.js'
-import { play, simulate, type Verdict } from './schedule/simulate.js'
+import { play, runSchedule, type Verdict } from './schedule/run.js'
 
 /**
  * `SEED=123` plays one schedule and prints what happens in it; `SEEDS=10001-50000` plays others than usual.
@@ -19,7 +19,7 @@ const playAll = () => {
 
   it('no invariant of the client is broken', { timeout }, async () => {
     for (let seed = first; seed <= last; seed++) {
-      const verdict = await simulate(seed)
+      const verdict = await runSchedule(seed)
       if (verdict.violation) expect.fail(await explain(verdict))
       verdicts.push(verdict)
       // What is left for the next tick would be kept to the end, and a whole world with it.

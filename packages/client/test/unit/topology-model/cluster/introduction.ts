@@ -1,7 +1,7 @@
 import { commandTables } from '../../../../src/commands/command-table.js'
 import type { DataNode } from './data-node.js'
 
-const SOFTWARE = 'redis_version:simulated'
+const SOFTWARE = 'redis_version:model'
 
 // Known from the start: the first schedule that asked for it would not be the same when it is played again.
 await commandTables.learn(SOFTWARE, async () => [['set', -2, ['write']]])

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest'
-import { simulate, type Verdict } from '../schedule/simulate.js'
+import { runSchedule, type Verdict } from '../schedule/run.js'
 import { DEFECTS, type Defect } from './defects.js'
 
 const SCHEDULES = 1000
 
 const search = async (observe: Defect['observe']): Promise<Verdict | undefined> => {
   for (let seed = 1; seed <= SCHEDULES; seed++) {
-    const verdict = await simulate(seed, { observe })
+    const verdict = await runSchedule(seed, { observe })
     if (verdict.violation) return verdict
   }
   return undefined

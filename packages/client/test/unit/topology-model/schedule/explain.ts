@@ -1,4 +1,4 @@
-import { play, type Verdict } from './simulate.js'
+import { play, type Verdict } from './run.js'
 
 const LAST_LINES = 60
 const WHERE = 'packages/client/test/unit/topology-model'

@@ -22,7 +22,7 @@ const DECISION_LIMIT_MS = 90_000
 const LOOK_EVERY_MS = 250
 
 /** Plays one schedule. The same seed plays the same one. */
-export const simulate = async (seed: number, { observe = decide, isTraced = false } = {}): Promise<Verdict> => {
+export const runSchedule = async (seed: number, { observe = decide, isTraced = false } = {}): Promise<Verdict> => {
   const world = new World(seed, observe, isTraced)
   plant(world)
   const { time, violations, clients } = world
@@ -64,7 +64,7 @@ export const simulate = async (seed: number, { observe = decide, isTraced = fals
   }
 }
 
-export const play = (seed: number): Promise<Verdict> => simulate(seed, { isTraced: true })
+export const play = (seed: number): Promise<Verdict> => runSchedule(seed, { isTraced: true })
 
 /** Lets every promise settle that a client waits for, before time goes on: ticks come after all of them. */
 const promises = (): Promise<void> => new Promise((resolve) => process.nextTick(resolve))
