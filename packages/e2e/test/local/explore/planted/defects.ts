@@ -70,32 +70,4 @@ export const DEFECTS: readonly Defect[] = [
       },
     ],
   },
-  {
-    name: 'a switchover that believes any ROLE',
-    class: 'replicas',
-    found: /^lost: |^a switchover\(\) made /,
-    changes: [
-      { file: 'switchover/prepare.js', replace: 'if (wake === undefined)', by: 'if (true)' },
-      {
-        file: 'server/replication.js',
-        replace: "node.role === 'master' && node.formerHistory === history && history !== ''",
-        by: "node.role === 'master'",
-      },
-      { file: 'switchover/switchover.js', replace: 'pausedAt) && pause.isSealed', by: 'pausedAt) || pause.isSealed' },
-    ],
-  },
-  {
-    name: 'a phase that never ends',
-    class: 'planned',
-    found: /^lost: /,
-    changes: [
-      {
-        file: 'topology/phase.js',
-        replace: "told.push({ type: 'candidate-selected', candidate });",
-        by: "if (!failingOver.candidate) told.push({ type: 'candidate-selected', candidate });",
-      },
-      { file: 'topology/phase.js', replace: "return { type: 'steady' };\n};", by: 'return phase;\n};' },
-      { file: 'topology/phase.js', replace: 'now >= before.until', by: 'false' },
-    ],
-  },
 ]

@@ -20,7 +20,36 @@ const planOf = (steps: readonly Step[], lastsMs: number): Plan => ({
 
 const at = (atMs: number, fault: Fault): Step => ({ atMs, fault })
 
-const PLANNED = planOf([at(500, { kind: 'failover', by: 'sentinel-0' })], 3000)
+const FAILOVER = at(500, { kind: 'failover', by: 'sentinel-0' })
+
+const PLANNED = planOf([FAILOVER], 3000)
+
+/** The former master still calls itself master, and the leader of the switchover freezes before it can name another node. */
+const HASTY_SWITCHOVER: Plan = {
+  ...planOf(
+    [
+      FAILOVER,
+      at(3000, { kind: 'freeze', target: 'leader', forMs: 4000 }),
+      at(3000, { kind: 'switchover', by: 'client' }),
+    ],
+    6000,
+  ),
+  class: 'replicas',
+}
+
+/** The first failover times out because its candidate is down. The second has a healthy cluster. */
+const AFTER_ABORT: Plan = {
+  ...planOf(
+    [
+      at(0, { kind: 'kill', target: 'candidate', signal: 'SIGKILL', backAfterMs: 12_000 }),
+      FAILOVER,
+      at(13_000, { kind: 'settle' }),
+      at(14_000, FAILOVER.fault),
+    ],
+    17_000,
+  ),
+  class: 'replicas',
+}
 
 /** The connection breaks while the replies to executed writes are on their way. */
 const LOST_REPLIES = planOf(
@@ -102,5 +131,33 @@ export const PLANNED_SIMULATED_DEFECTS: readonly PlannedDefect[] = [
       },
     ],
     plan: LOST_REPLIES,
+  },
+  {
+    name: 'a switchover believes any ROLE',
+    found: /^lost: |^a switchover\(\) made /,
+    changes: [
+      { file: 'switchover/prepare.js', replace: 'if (wake === undefined)', by: 'if (true)' },
+      {
+        file: 'server/replication.js',
+        replace: "node.role === 'master' && node.formerHistory === history && history !== ''",
+        by: "node.role === 'master'",
+      },
+      { file: 'switchover/switchover.js', replace: 'pausedAt) && pause.isSealed', by: 'pausedAt) || pause.isSealed' },
+    ],
+    plan: HASTY_SWITCHOVER,
+  },
+  {
+    name: 'the phase of an aborted failover never ends',
+    found: /^lost: /,
+    changes: [
+      {
+        file: 'topology/phase.js',
+        replace: "told.push({ type: 'candidate-selected', candidate });",
+        by: "if (choices.length === 0) told.push({ type: 'candidate-selected', candidate });",
+      },
+      { file: 'topology/phase.js', replace: "return { type: 'steady' };\n};", by: 'return phase;\n};' },
+      { file: 'topology/phase.js', replace: 'now >= before.until', by: 'false' },
+    ],
+    plan: AFTER_ABORT,
   },
 ]
