@@ -94,14 +94,18 @@ const DENYING: Readonly<Record<Denial, string>> = { marker: '-zadd', wait: '-wai
 const startCluster = ({ cluster, steps }: Plan, runtime: Runtime): Promise<LocalCluster> => {
   const { persists, slowDisk = false, slowData, minReplicasToWrite = 0, denies, ...settings } = cluster
   const network = steps.some(({ fault }) => concernsLinks(fault)) ? 'proxied' : 'direct'
+  // The class `scripts` has a disk of its own, and the simulation has none.
+  const isRecommended = runtime.runsScripts && cluster.hooks && minReplicasToWrite > 0 && !slowDisk
+  const isShipped = slowData || isRecommended
   const config = {
     user: [USER_LINE[1], ...(denies ? [DENYING[denies]] : [])].join(' '),
     ...(persists ? { appendonly: 'yes', appendfsync: slowDisk ? 'everysec' : 'no' } : {}),
-    ...(slowData && { ...shippedConfig(), ...slowDataConfig() }),
+    ...(isShipped && { ...shippedConfig(), appendonly: persists ? 'yes' : 'no' }),
+    ...(slowData && slowDataConfig()),
     'min-replicas-to-write': String(minReplicasToWrite),
   }
   // As shipped, no replica waits for the resync of another.
-  const sentinelConfig = slowData ? { 'sentinel parallel-syncs': 'mymaster 10' } : {}
+  const sentinelConfig = isShipped ? { 'sentinel parallel-syncs': 'mymaster 10' } : {}
   return runtime.startCluster({ ...settings, network, config, sentinelConfig }, slowDisk)
 }
 
