@@ -8,7 +8,7 @@ export const unit = ['packages/*/test/unit/**/*.test.ts', 'scripts/test/**/*.tes
 
 /** Unit tests that take seconds of CPU time, or that start shells, kubectl, Helm or the compiler. */
 export const slow = [
-  'packages/client/test/unit/simulation/**/*.test.ts',
+  'packages/client/test/unit/topology-model/**/*.test.ts',
   'packages/client/test/unit/cli/completion.test.ts',
   'packages/client/test/unit/ioredis/renamed.test.ts',
   'packages/manifests/test/unit/{chart,scripts}/**/*.test.ts',
@@ -23,8 +23,8 @@ export const slow = [
 /** Real servers on a virtual clock. A busy machine cannot change their result, so they run with the slow unit tests. */
 export const simulated = [`${HARNESS}/simulated/**/*.test.ts`]
 
-/** This tests the simulation, with a copy of the client for each defect. It runs only with ROUNDS=all. */
-export const slowAtNight = ['packages/client/test/unit/simulation/defects/shells/*.test.ts']
+/** This tests the topology model, with a copy of the client for each defect. It runs only with ROUNDS=all. */
+export const slowAtNight = ['packages/client/test/unit/topology-model/defects/shells/*.test.ts']
 
 export const local = ['packages/*/test/{local,servers}/**/*.test.ts']
 

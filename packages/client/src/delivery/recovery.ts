@@ -23,6 +23,7 @@ export class Recovery implements Stage {
   readonly #errors: ConnectionErrors
   #discovery: Discovery = 'running'
   #stopDiscovery: (() => void) | undefined
+  #hasConnected = false
   #attemptsWithoutTarget = 0
   /** Why the client ends, where ioredis would only say that it does. */
   #reason: SwitchmasterError | undefined
@@ -48,7 +49,7 @@ export class Recovery implements Stage {
     if (this.#discovery !== 'running' || this.#stopDiscovery || !Number.isFinite(this.#discoveryTimeoutMs)) return
     this.#stopDiscovery = afterSteps(this.#clock, this.#discoveryTimeoutMs, () => {
       this.#discovery = 'overdue'
-      this.#rejectWaiting()
+      this.#enforceDiscovery()
     })
   }
 
@@ -68,6 +69,7 @@ export class Recovery implements Stage {
       this.#attemptsWithoutTarget = 0
       this.#errors.forget()
     }
+    this.#hasConnected ||= status === 'ready'
     if (status === 'ready') this.#discovery = 'over'
     else if (status === 'end') this.#connector.release()
     else if (status === 'close' && this.problem && this.#isLost && !this.#redis.isEnding) this.#lookAgain(this.problem)
@@ -100,9 +102,17 @@ export class Recovery implements Stage {
     }
     const { problem } = this
     if (problem?.code === 'MASTER_AUTH_FAILED' && this.#discovery !== 'over') this.#rejectWaiting()
-    if (this.#discovery === 'overdue') this.#rejectWaiting()
+    if (this.#discovery === 'overdue') this.#enforceDiscovery()
     if (problem && this.#isLost) this.#redis.forgetAttempts()
     if (this.#connector.hasNews) this.#redis.reconnectNow()
+  }
+
+  /** Once sentinels are back and name a node, a client that has been connected waits for it as for any master that is down. */
+  #enforceDiscovery(): void {
+    if (this.#hasConnected && !this.#isLost) {
+      this.#discovery = 'over'
+      this.#stopDiscovery = undefined
+    } else this.#rejectWaiting()
   }
 
   /** Whether the sentinels name no node to try, or have named it before all of them fell silent. */

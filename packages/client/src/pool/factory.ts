@@ -7,7 +7,7 @@ import { within } from '../base/within.js'
 import type { WaitMonitor } from '../delivery/wait-monitor.js'
 import type { PooledRedis } from './connection.js'
 
-/** All that a pool has from outside. The simulation has its own. */
+/** All that a pool has from outside. The topology model has its own. */
 export interface PoolSurroundings extends Pace {
   readonly random: Random
   /** Never connected: holds the options, and the topology. A pool that closes gets it where no other can be made. */

@@ -11,7 +11,7 @@ import type { observe } from './observe.js'
 import type { Published } from './published.js'
 import type { TopologySentinel } from './snapshot.js'
 
-/** All that reaches the watches over sentinels and masters, or is decided for them. The simulation has its own. */
+/** All that reaches the watches over sentinels and masters, or is decided for them. The topology model has its own. */
 export interface World {
   readonly clock: Clock
   readonly random: Random

@@ -6,6 +6,7 @@ import { DEFECTS } from '../local/explore/planted/defects.js'
 import { PLANNED_DEFECTS } from '../local/explore/planted/plans.js'
 import { FIELD_DEFECTS } from '../local/field/night/defects.js'
 import { SIMULATED_DEFECTS } from '../local/simulated/night/defects.js'
+import { PLANNED_SIMULATED_DEFECTS } from '../local/simulated/night/plans.js'
 
 // The tests that plant these run only at night, so a change to the client would otherwise break them unnoticed.
 describe.each([
@@ -15,6 +16,7 @@ describe.each([
   ['differential/night/relay-defects.ts', RELAY_DEFECTS],
   ['field/night/defects.ts', FIELD_DEFECTS],
   ['simulated/night/defects.ts', SIMULATED_DEFECTS],
+  ['simulated/night/plans.ts', PLANNED_SIMULATED_DEFECTS],
 ])('a defect in %s finds its target', (_, defects) => {
   for (const defect of defects) {
     it(defect.name, async () => {

@@ -2,7 +2,18 @@ import { Redis } from '@switchmaster/client'
 import { expect, it } from 'vitest'
 import { until } from '../../../../e2e/src/base/wait.js'
 import { startLocal } from '../../../../e2e/src/index.js'
-import { codeOf, deadPort, errorsOf, next, optionsFor, placeOf, reached, rejection, watchUncaught } from '../support.js'
+import {
+  codeOf,
+  deadPort,
+  errorsOf,
+  next,
+  optionsFor,
+  placeOf,
+  reached,
+  rejection,
+  told,
+  watchUncaught,
+} from '../support.js'
 
 const nobody = async () => ({ sentinels: [{ host: '127.0.0.1', port: await deadPort() }], name: 'mymaster' })
 
@@ -205,4 +216,22 @@ it('connect() rejects with the reason, and the client goes on trying', async () 
   expect(codeOf(await called)).toBe('SENTINEL_UNREACHABLE')
   await cluster.start(sentinel)
   await reached(redis, 'ready')
+})
+
+it('a write outlasts the discovery timeout if the sentinels return before the master', async () => {
+  await using cluster = await startLocal({ replicas: 0, sentinels: 1, downAfterMs: 60_000 })
+  const { master, sentinels } = cluster
+  await using redis = new Redis(optionsFor(cluster, { timing: { discoveryTimeoutMs: 3000 }, retryStrategy: () => 250 }))
+  errorsOf(redis)
+  await redis.set('a', 1)
+  const attempts = async (count: number) => {
+    for (let n = 0; n < count; n++) await new Promise((resolve) => redis.once('reconnecting', resolve))
+  }
+  await Promise.all([told(redis, 'quorum-lost'), cluster.kill(sentinels[0])])
+  await Promise.all([attempts(2), cluster.kill(master)])
+  const written = redis.set('b', 2).catch(String)
+  await Promise.all([told(redis, 'quorum-restored'), cluster.start(sentinels[0])])
+  await attempts(14)
+  await cluster.start(master)
+  expect(await written).toBe('OK')
 })
