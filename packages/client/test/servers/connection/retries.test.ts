@@ -67,7 +67,7 @@ it.each([
   const command = rejection(redis.get('key'))
   await reached(redis, 'end')
   expect(codeOf(await command)).toBe('SENTINEL_UNREACHABLE')
-  expect(errors.map(codeOf)).toEqual(Array(3).fill('SENTINEL_UNREACHABLE'))
+  expect(errors.map(codeOf)).toEqual(['SENTINEL_UNREACHABLE'])
   expect(await rejection(redis.get('key'))).toMatchObject({ message: 'Connection is closed.' })
   await redis.close()
   uncaught.stop()

@@ -1,3 +1,4 @@
+import { SERVICE_COLUMNS } from '../local/durable/service.js'
 import { WRITES_PER_SECOND } from '../local/faults/scenarios.js'
 import { type Kind, SETS } from '../local/jobs/job.js'
 import { markdownTable } from '../local/measuring/result-table.js'
@@ -12,16 +13,15 @@ const DOWNTIMES: Readonly<Record<string, Kind>> = {
   'Lost machine': 'machine-recommended',
 }
 
-/** Compares the default with ioredis in the HTTP service. */
+/** Compares the default with ioredis in the table of services. */
 const costOf = (results: LocalResults): string => {
   const clients = columnOf(results, 'service', 'Client')
-  const cellOf = (heading: string, client: string): string | undefined =>
-    columnOf(results, 'service', heading)[clients.indexOf(client)]
-  const [own, plain, waiting] = ['Switchmaster', 'ioredis', 'ioredis, WAIT'].map(
-    (client) => `${cellOf('HTTP, median (ms)', client)}\u00a0ms and ${cellOf('HTTP, requests/s', client)}`,
-  )
-  return `**The cost:** with a round trip of 1\u00a0ms, [an HTTP service](docs/benchmarks.md#services) has a median latency of ${own}
-    requests a second. ioredis has ${plain}, or with WAIT ${waiting}.`
+  const [latency, requests, , jobs] = SERVICE_COLUMNS.map(({ heading }) => {
+    const cells = columnOf(results, 'service', heading).map((cell) => Number(cell.replaceAll(',', '')))
+    return (Number(cells[clients.indexOf('Switchmaster')]) / Number(cells[clients.indexOf('ioredis')])).toFixed(1)
+  })
+  return `**The cost** against ioredis, at [a round trip of 1\u00a0ms](docs/benchmarks.md#services): an HTTP service has ${latency} times the latency
+    and ${requests} times the throughput, and BullMQ ${jobs} times.`
 }
 
 /** The README's block. It states only figures and their conditions, so that it is true of any run. */
@@ -35,9 +35,8 @@ export const headline = ({ recommended, service }: ResultSets): string => {
     ...countsOf(recommended, SETS.recommended.kinds, client),
     ...Object.values(DOWNTIMES).map((kind) => seconds(kind, client)),
   ])
-  const conditions = `Each client made ${WRITES_PER_SECOND} writes a second on the recommended servers, over loopback. The counts are totals of
-    [${recommended.all.length}\u00a0faults](docs/benchmarks.md#failovers): planned failovers, crashes with and without lagging replicas, partitions and
-    lost machines. Downtimes are medians.`
+  const conditions = `Each client made ${WRITES_PER_SECOND} writes a second on the recommended servers. Counts are totals of
+    [${recommended.all.length}\u00a0faults](docs/benchmarks.md#failovers), and downtimes are medians.`
   const table = markdownTable(['Client', ...COUNT_HEADINGS, ...Object.keys(DOWNTIMES)], rows)
   return `${table}\n\n${paragraph(conditions)}\n\n${paragraph(costOf(service))}`
 }
