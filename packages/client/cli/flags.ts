@@ -139,11 +139,13 @@ const requestOf = (command: CommandName, chosen: Command): Request => {
 }
 
 /** commander would quote the whole argument, which may hold a password. */
-const reasonOf = ({ code, message }: CommanderError, [first = '']: readonly string[]): string => {
-  if (code === 'commander.help') return 'Expected a command.'
-  if (code === 'commander.unknownCommand') return unknown('command', first, Object.keys(COMMANDS))
-  if (code !== 'commander.unknownOption') return `${message.replace(/^error: o/, 'O').replace(/\.$/, '')}.`
+const reasonOf = ({ code, message }: CommanderError, words: readonly string[]): string => {
+  if (code === 'commander.help' || code === 'commander.unknownCommand') {
+    const name = words.find((word) => word !== 'help')
+    return name === undefined ? 'Expected a command.' : unknown('command', name, Object.keys(COMMANDS))
+  }
   const [, option = ''] = /'(--[\w-]*|-.)/.exec(message) ?? []
+  if (code !== 'commander.unknownOption') return `Expected a value after ${option}.`
   if (Object.hasOwn(OPTIONS, option.slice(2))) return `Expected no value for ${option}.`
   return unknown(
     'option',

@@ -12,7 +12,7 @@ const optionOf = (name: OptionName, args: readonly string[]): Option => {
   if (value === undefined) return new Option(`--${name}`, summary)
   return new Option(`--${name} <${value}>`, summary).argParser((text: string, earlier: string | string[] = []) => {
     // commander would take a following flag as the value, so that `--name --dry-run` would not be a dry run.
-    if (/^-./.test(text) && args.includes(text)) throw new InvalidArgumentError('Expected a value, not an option.')
+    if (/^-./.test(text) && args.includes(text)) throw new InvalidArgumentError(name)
     return multiple ? [...earlier, text] : text
   })
 }

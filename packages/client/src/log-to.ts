@@ -1,5 +1,5 @@
 import { type Address, formatAddress } from './base/address.js'
-import { givenName } from './base/client-name.js'
+import { groupOf, type Subject } from './base/client-name.js'
 import { systemClock, timeOfDay } from './base/clock.js'
 import { configError } from './base/errors.js'
 import type { OutageMessage } from './delivery/write-outage.js'
@@ -64,20 +64,15 @@ class Incidents {
   }
 }
 
-interface Subject {
-  readonly masterName: string
-  readonly clientName?: string
-  readonly clientNames?: readonly string[]
-}
-
 /** A line about the cluster concerns every client, and names none. */
 const lineOf = (
-  { masterName, clientName, clientNames = clientName ? [clientName] : [] }: Subject,
+  {
+    masterName,
+    clientName,
+    clientNames = clientName ? [clientName] : [],
+  }: Subject & { readonly clientNames?: readonly string[] },
   text: string,
 ): string => `${masterName}: ${text}${clientNames.length > 0 ? ` [client ${clientNames.join(', ')}]` : ''}`
-
-/** The connections of a pool, and all clients without a name, share the lines that they would repeat. */
-const groupOf = ({ masterName, clientName }: Subject): string => `${masterName} ${givenName(clientName)}`
 
 const SAME_OUTAGE_MS = 500
 

@@ -29,9 +29,13 @@ const ofError = (error: unknown): Outcome => {
  */
 export const outcomeOf = (errorOrResults: unknown): Outcome => {
   if (!Array.isArray(errorOrResults)) return ofError(errorOrResults)
-  const outcomes = errorOrResults.map((result): Outcome => {
+  const outcomes = errorOrResults.map((result, index): Outcome => {
     if (!Array.isArray(result)) return 'unknown'
-    return result[0] === null ? 'executed' : ofError(result[0])
+    const [error, reply] = result
+    if (error !== null) return ofError(error)
+    // The EXEC of a transaction inside a pipeline succeeds with `null`, or with the errors in its reply.
+    const isAborted = reply === null && errorOrResults[index - 1]?.[1] === 'QUEUED'
+    return isAborted || (Array.isArray(reply) && reply.some((each) => each instanceof Error)) ? 'unknown' : 'executed'
   })
   const [first = 'executed'] = outcomes
   return outcomes.every((outcome) => outcome === first) ? first : 'unknown'

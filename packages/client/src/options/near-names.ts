@@ -22,7 +22,7 @@ const NEAR_NAMES: readonly NearName[] = [
   {
     setting: 'name',
     known: ['SENTINEL_MASTER_NAME'],
-    others: /^(SENTINEL_(MASTER|NAME|SERVICE|GROUP)|(SENTINEL_)?(MASTER|SERVICE|GROUP)_(NAME|SET|ID|GROUP))$/,
+    others: /^(SENTINEL_(MASTER|NAME|(SERVICE|GROUP)(_NAME)?)|(SENTINEL_)?MASTER_(NAME|SET|ID|GROUP))$/,
   },
   { setting: 'username', known: ['USERNAME'], others: /^USER$/ },
   { setting: 'password', known: ['PASSWORD'], others: /^(PASS|PWD|AUTH|AUTH_TOKEN)$/ },

@@ -1,10 +1,11 @@
 import { type Meter, metrics } from '@opentelemetry/api'
+import { groupOf, type Subject } from '../base/client-name.js'
 import type { ProtectionChangedEvent } from '../delivery/protection.js'
 import type { CacheMessage, CacheStats, CommandMessage, Fate } from '../delivery/tally.js'
 import type { OutageMessage, WritesBlockedMessage } from '../delivery/write-outage.js'
 import { listen } from '../listen.js'
 import { LOSS_REASONS } from '../loss/report.js'
-import { attributesOf, isSameSeries, type Subject } from './attributes.js'
+import { attributesOf } from './attributes.js'
 import { LeaseCounter } from './lease-counter.js'
 
 const LEASE_STATES = ['expired', 'waived'] as const
@@ -152,7 +153,7 @@ export const recordMetrics = (meter: Meter = metrics.getMeter('@switchmaster/cli
   const measureCaches = (event: CacheMessage): void => {
     if (event.entries > 0) caches.set(event.cacheId, event)
     else caches.delete(event.cacheId)
-    const ofSeries = [...caches.values()].filter((cache) => isSameSeries(cache, event))
+    const ofSeries = [...caches.values()].filter((cache) => groupOf(cache) === groupOf(event))
     for (const size of ['entries', 'bytes'] as const) {
       const total = ofSeries.reduce((sum, cache) => sum + cache[size], 0)
       cacheSizes[size].record(total, attributesOf(event))
@@ -204,7 +205,9 @@ export const recordMetrics = (meter: Meter = metrics.getMeter('@switchmaster/cli
     },
     'protection-changed'(event) {
       // A reduction from before the recording began has not been counted.
-      const at = reductions.findIndex((each) => isSameSeries(each, event) && each.reason === event.previous.reason)
+      const at = reductions.findIndex(
+        (each) => groupOf(each) === groupOf(event) && each.reason === event.previous.reason,
+      )
       if (at >= 0) for (const ended of reductions.splice(at, 1)) countReduced(-1, ended)
       countReduced(1, event)
       if (event.reason) reductions.push(event)

@@ -1,5 +1,5 @@
 import { channel } from 'node:diagnostics_channel'
-import type { Address } from '../base/address.js'
+import { type Address, formatAddress } from '../base/address.js'
 import { type Clock, timeOfDay } from '../base/clock.js'
 import { tellListeners } from '../base/tell-listeners.js'
 import { warnOnce } from '../base/warn.js'
@@ -130,7 +130,9 @@ export class Announcer {
   #isNewToProcess(event: keyof TopologyEvents, payload: object): boolean {
     if (!this.#published || OF_ONE_WATCH.test(event)) return true
     const { masterName, from = this.#topology.master, to, sentinel } = payload as Partial<Record<string, unknown>>
-    return this.#published.isNew(JSON.stringify([event, masterName, from, to, sentinel]), this, this.#clock.now())
+    // Two clusters can have one name, so their sentinels tell them apart until a master is known.
+    const cluster = from ?? this.#topology.sentinels.map(formatAddress).sort()
+    return this.#published.isNew(JSON.stringify([event, masterName, cluster, to, sentinel]), this, this.#clock.now())
   }
 
   #emit<E extends keyof TopologyEvents>(event: E, payload: Parameters<TopologyEvents[E]>[0]): void {

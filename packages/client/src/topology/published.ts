@@ -1,5 +1,5 @@
 /** The watches of one cluster learn of the same event within this time. */
-const SAME_EVENT_MS = 30_000
+const SAME_EVENT_MS = 10_000
 
 /**
  * The events that a process has lately published. Clients with different options have a watch each, and every watch

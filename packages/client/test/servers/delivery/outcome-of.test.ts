@@ -38,6 +38,10 @@ it.each([{}, { durable: false }])('outcomeOf() never denies a write that has run
     abortedTransaction: 'not-executed',
   })
   expect(await redis.get('n')).toBe('6')
+  expect(await ofBatch(redis.pipeline().multi().incr('text').exec())).toBe('unknown')
+  await redis.watch('n')
+  await cluster.command(cluster.master, 'SET', 'n', 0)
+  expect([await ofBatch(redis.pipeline().multi().incr('n').exec()), await redis.get('n')]).toEqual(['unknown', '0'])
   await redis.close()
   expect(await ofFailure(redis.incr('n'))).toBe('not-executed')
   expect([new Error('other'), 'text', null, undefined, [1]].map(outcomeOf)).toEqual(Array(5).fill('unknown'))

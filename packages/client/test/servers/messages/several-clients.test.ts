@@ -3,7 +3,7 @@ import { logTo, Redis } from '@switchmaster/client'
 import { recordMetrics } from '@switchmaster/client/otel'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { startLocal } from '../../../../e2e/src/index.js'
-import { errorsOf, optionsFor, told } from '../support.js'
+import { deadPort, errorsOf, optionsFor, told } from '../support.js'
 
 class Reader extends MetricReader {
   async onShutdown() {}
@@ -56,4 +56,14 @@ it('a crash is logged and counted once, each of its errors once, and what concer
       [undefined, 2],
     ]),
   )
+})
+
+it('two clusters of one name each have their own lines', async () => {
+  const lines: string[] = []
+  onTestFinished(logTo({ info: () => {}, warn: (line) => lines.push(line) }))
+  const [one, other] = [await deadPort(), await deadPort()]
+  await using first = new Redis({ sentinels: [{ host: '127.0.0.1', port: one }], name: 'twin' })
+  await using second = new Redis({ sentinels: [{ host: '127.0.0.1', port: other }], name: 'twin' })
+  await Promise.all([told(first, 'quorum-lost'), told(second, 'quorum-lost')])
+  expect(lines.filter((line) => line.startsWith('twin: majority lost'))).toHaveLength(2)
 })

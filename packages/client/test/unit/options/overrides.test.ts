@@ -67,6 +67,7 @@ describe('a setting that loses', () => {
     [{ ...pod, ...list, REDIS_PASSWORD: 'a', REDIS_SENTINEL_PASSWORD: 'b', REDIS_TLS_CA: PEM, REDIS_TLS: 'true' }, []],
     [{ ...pod, REDIS_URL, REDIS_PASSWORD: 'a', REDIS_DB: '3' }, [{ sentinels, password: 'b' }]],
     [{ ...pod, REDIS_URL }, [REDIS_URL]],
+    [{ ...list, REDIS_GROUP_NAME: 'consumers', REDIS_SERVICE_NAME: 'redis' }, []],
     [{ ...pod, REDIS_SENTINEL_PORT: 'tcp://10.0.0.1:26379' }, []],
     [{ REDIS_SENTINELS: 'a:27123', REDIS_SENTINEL_PORT: '27123' }, []],
     [{ REDIS_URL, REDIS_USERNAME: 'default' }, []],

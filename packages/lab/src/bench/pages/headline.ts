@@ -13,19 +13,23 @@ const DOWNTIMES: Readonly<Record<string, Kind>> = {
   'Lost machine': 'machine-recommended',
 }
 
-/** Compares the default with ioredis in the table of services. */
-const costOf = (results: LocalResults): string => {
+/** The default beside ioredis, from the table of services. */
+export const costTable = (results: LocalResults): string => {
   const clients = columnOf(results, 'service', 'Client')
-  const [latency, requests, , jobs] = SERVICE_COLUMNS.map(({ heading }) => {
-    const cells = columnOf(results, 'service', heading).map((cell) => Number(cell.replaceAll(',', '')))
-    return (Number(cells[clients.indexOf('Switchmaster')]) / Number(cells[clients.indexOf('ioredis')])).toFixed(1)
-  })
-  return `**The cost** against ioredis, at [a round trip of 1\u00a0ms](docs/benchmarks.md#services): an HTTP service has ${latency} times the latency
-    and ${requests} times the throughput, and BullMQ ${jobs} times.`
+  const [latency, requests, , jobs] = SERVICE_COLUMNS.map(({ heading }) =>
+    ['Switchmaster', 'ioredis', 'ioredis, WAIT'].map(
+      (client) => columnOf(results, 'service', heading)[clients.indexOf(client)],
+    ),
+  )
+  const rows = Object.entries({ 'HTTP latency, ms': latency, 'HTTP requests/s': requests, 'BullMQ jobs/s': jobs })
+  return markdownTable(
+    ['[Cost at a 1\u00a0ms round trip](docs/benchmarks.md#services)', 'Default', 'ioredis', 'With WAIT'],
+    rows.map(([title, cells = []]) => [title, ...cells.map(String)]),
+  )
 }
 
 /** The README's block. It states only figures and their conditions, so that it is true of any run. */
-export const headline = ({ recommended, service }: ResultSets): string => {
+export const headline = ({ recommended }: ResultSets): string => {
   const seconds = (kind: Kind, client: string): string => {
     const { median } = figureOf(recommended, `${kind}-downtime`, client)
     return median === null ? show(median, 'ms') : `${(median / 1000).toFixed(1)}\u00a0s`
@@ -35,8 +39,9 @@ export const headline = ({ recommended, service }: ResultSets): string => {
     ...countsOf(recommended, SETS.recommended.kinds, client),
     ...Object.values(DOWNTIMES).map((kind) => seconds(kind, client)),
   ])
-  const conditions = `Each client made ${WRITES_PER_SECOND} writes a second on the recommended servers. Counts are totals of
-    [${recommended.all.length}\u00a0faults](docs/benchmarks.md#failovers), and downtimes are medians.`
+  const conditions = `Each client made ${WRITES_PER_SECOND} writes a second on the recommended servers, over loopback. The counts are totals of
+    [${recommended.all.length}\u00a0faults](docs/benchmarks.md#failovers): planned failovers, crashes with and without lagging replicas, partitions and
+    lost machines. Downtimes are medians.`
   const table = markdownTable(['Client', ...COUNT_HEADINGS, ...Object.keys(DOWNTIMES)], rows)
-  return `${table}\n\n${paragraph(conditions)}\n\n${paragraph(costOf(service))}`
+  return `${table}\n\n${paragraph(conditions)}`
 }

@@ -4,7 +4,7 @@ import { SETS, type SetName } from '../local/jobs/job.js'
 import { remarksOf, unhandledRejectionsOf } from '../local/jobs/run-jobs.js'
 import { estimate, schedule } from '../local/jobs/schedule.js'
 import { CLIENTS, OURS } from '../local/setup/clients.js'
-import { headline } from './headline.js'
+import { costTable, headline } from './headline.js'
 import { paragraph, range } from './prose.js'
 import { clientsOf, figureOf, type KindResultSets, type ResultSets, show, totalOf } from './results.js'
 import {
@@ -77,6 +77,7 @@ const hookAlone = ({ hook }: ResultSets): string => {
 /** The generated sections of the pages, by name. */
 export const sectionsOf = (sets: ResultSets, onKind: KindResultSets): Readonly<Record<string, string>> => ({
   headline: headline(sets),
+  cost: costTable(sets.service),
   recommended: withRuns(sets.recommended, recommendedTable(sets.recommended)),
   hook: hookAlone(sets),
   plain: withRuns(sets.plain, plainTable(sets.plain)),
