@@ -1,7 +1,7 @@
 import { outcomeOf, Redis } from '@switchmaster/client'
 import { expect, it, onTestFinished } from 'vitest'
 import { startLocal } from '../../../../e2e/src/index.js'
-import { errorsOf, optionsFor } from '../support.js'
+import { errorsOf, next, optionsFor } from '../support.js'
 
 const ofFailure = (reply: Promise<unknown>) => reply.then(() => 'resolved', outcomeOf)
 const ofBatch = (batch: { exec(): Promise<unknown> }) => batch.exec().then(outcomeOf, outcomeOf)
@@ -64,7 +64,7 @@ it('in an outage, a pipeline is not called executed, and a write that nobody awa
   // Vitest fails the run for an unhandled rejection.
   for (const redis of clients) void redis.incr('n')
   expect(await rejected[0]).toEqual(['incr', 'unknown'])
-  await cluster.kill(cluster.master)
+  await Promise.all([next(timed, 'close'), cluster.kill(cluster.master)])
   expect(await rejected[1]).toEqual(['incr', 'unknown'])
   expect(await ofBatch(timed.pipeline().incr('a').incr('b'))).toBe('not-executed')
   expect(await ofFailure(impatient.incr('a'))).toBe('not-executed')

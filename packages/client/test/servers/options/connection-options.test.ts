@@ -168,7 +168,7 @@ it('enableReadyCheck: false still asks a node for its ROLE before it is used', a
     const states: string[] = []
     for (const status of ['connect', 'ready']) redis.on(status, () => states.push(status))
     expect(codeOf(await rejection(redis.connect()))).toBe('NOT_A_MASTER')
-    await until(() => errors.length >= 3 || undefined, { timeoutMs: 5000, what: 'three attempts' })
+    for (let attempts = 1; attempts < 3; attempts++) await new Promise((resolve) => redis.once('close', resolve))
     expect(new Set(errors.map(codeOf))).toEqual(new Set(['NOT_A_MASTER']))
     expect(states).toEqual([])
   } finally {

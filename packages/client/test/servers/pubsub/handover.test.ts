@@ -196,6 +196,7 @@ it('a subscriber costs nothing until its connection is cut, and then reports one
   expect(gaps).toEqual([
     {
       masterName: 'mymaster',
+      clientName: 'subscriber',
       reason: 'disconnected',
       since: expect.toSatisfy((since: number) => since <= cutAt),
       until: expect.toSatisfy((until: number) => until > cutAt),

@@ -46,8 +46,8 @@ it.each([2, 3] as const)(
       await subscribed('news', 1)
       expect(await cluster.command(cluster.master, 'PUBSUB', 'SHARDNUMSUB', 'shard')).toEqual(['shard', 1])
     }
-    // One for each command that was to restore something, and was given up.
-    expect(errors).toHaveLength(3 * 3)
+    // In each round, the commands that were to restore something were given up with the same error.
+    expect(errors).toHaveLength(3)
   },
 )
 
