@@ -6,12 +6,6 @@ export interface ClientTarget {
   readonly key: string
 }
 
-/** An event emitter. */
-export interface Emitter {
-  eventNames(): readonly (string | symbol)[]
-  listenerCount(name: string | symbol): number
-}
-
 /** An open client under test. */
 export interface TrafficClient {
   /** Resolves when the client can write. It has no timeout. */
@@ -30,8 +24,6 @@ export interface TrafficClient {
   watchState?(listener: (state: string) => void): void
   /** Closes the client immediately, in any state. Nothing is written afterwards. */
   close(): Promise<void>
-  /** The client's current event emitters, used to detect leaked listeners. */
-  emitters?(): readonly Emitter[]
 }
 
 /**

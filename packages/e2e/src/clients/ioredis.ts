@@ -1,5 +1,5 @@
 import { Redis, type RedisOptions } from 'ioredis'
-import { type ClientAdapter, type Emitter, observed, type TrafficClient } from './adapter.js'
+import { type ClientAdapter, observed, type TrafficClient } from './adapter.js'
 import { type ClientSettings, settingsFrom, userOf } from './settings.js'
 
 /** ioredis' options without the one that its constructor declares in a way that exact optional types refuse. */
@@ -22,7 +22,7 @@ const CONNECTION_STATES = ['close', 'reconnecting', 'ready', 'end'] as const
 type ConnectionState = (typeof CONNECTION_STATES)[number]
 
 /** What the harness needs of a client of ioredis' family. */
-export interface IoredisLike extends Emitter {
+export interface IoredisLike {
   rpush(key: string, id: string): Promise<unknown>
   llen(key: string): Promise<number>
   pipeline(commands: unknown[][]): { exec(): Promise<[error: Error | null, reply: unknown][] | null> }
@@ -34,10 +34,8 @@ export interface IoredisLike extends Emitter {
   readonly stream?: {
     readonly remoteAddress?: string | undefined
     readonly remotePort?: number | undefined
-  } & Partial<Emitter>
+  }
 }
-
-const isEmitter = (candidate: Partial<Emitter> | undefined): candidate is Emitter => candidate?.eventNames !== undefined
 
 /** Traffic over any client that has ioredis' methods. */
 export const trafficOf = (redis: IoredisLike, key: string, close?: () => Promise<void>): TrafficClient => {
@@ -78,7 +76,6 @@ export const trafficOf = (redis: IoredisLike, key: string, close?: () => Promise
     watchState: (listener) => {
       for (const state of CONNECTION_STATES) redis.on(state, () => listener(state))
     },
-    emitters: () => [redis, redis.stream].filter(isEmitter),
     close: async () => {
       for (const subscriber of subscribers) subscriber.disconnect()
       await closeOwn()

@@ -52,7 +52,6 @@ export const nodeRedisWith = (label: string, extra: NodeRedisOptions): ClientAda
       },
       read: () => sentinel.lLen(key),
       subscribe: (channel, listener) => sentinel.subscribe(channel, listener),
-      emitters: () => [sentinel],
       close: () =>
         atMost(
           DESTROY_TIMEOUT_MS,

@@ -62,7 +62,6 @@ export const switchmasterWith = (name: string, options: Options): SwitchmasterAd
       watchState: (listener) => {
         for (const state of FAILOVER_STATES) topology.on(state, () => listener(state))
       },
-      emitters: () => [...(traffic.emitters?.() ?? []), topology],
     }
   },
 })

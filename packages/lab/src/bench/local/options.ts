@@ -19,7 +19,6 @@ Compares Redis clients on a local Redis Sentinel cluster.
                   or a group of scenarios: ${Object.keys(GROUPS).join(', ')}
   --row NAME      measure only this row of the throughput scenario; repeatable: ${ROWS.map(({ name }) => name).join(', ')}
   --peer NAME     compare throughput with this peer only; repeatable: ${PEERS.join(', ')}
-  --failovers N   number of failovers in the soak scenario (default: 200)
   --json FILE     also write the results of every run to this file
 `
 
@@ -39,7 +38,6 @@ export const readOptions = (args: readonly string[]): BenchOptions | undefined =
       rounds: { type: 'string' },
       row: { type: 'string', multiple: true },
       peer: { type: 'string', multiple: true },
-      failovers: { type: 'string', default: '200' },
     },
   })
   if (values.help) return undefined
@@ -49,7 +47,6 @@ export const readOptions = (args: readonly string[]): BenchOptions | undefined =
     ...(values.rounds !== undefined && { rounds: wholeNumber('rounds', values.rounds) }),
     ...(values.row && { rows: values.row.map((name) => rowCalled(name).name) }),
     ...(values.peer && { peers: values.peer.map(peerCalled) }),
-    failovers: wholeNumber('failovers', values.failovers),
     clients: values.client ? values.client.map((name) => clientCalled(name).name) : CLIENTS.map(({ name }) => name),
   }
 }

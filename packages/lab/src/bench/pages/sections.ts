@@ -50,7 +50,7 @@ const environment = (sets: ResultSets, onKind: KindResultSets): string => {
 const commands = (sets: ResultSets, onKind: KindResultSets): string => {
   const local = Object.entries(SETS).map(([name, { file, kinds }]) => {
     const { runs, commit } = sets[name as SetName]
-    const jobs = schedule({ kinds, runs, clients: CLIENTS.map((client) => client.name), failovers: 0 })
+    const jobs = schedule({ kinds, runs, clients: CLIENTS.map((client) => client.name) })
     return `npm run bench -- --only ${name} --runs ${runs} --json ${file}  # ${commit}, ${Math.ceil(estimate(jobs) / 60)} min`
   })
   const kind = Object.entries(KIND_SETS).map(([name, { file }]) => {

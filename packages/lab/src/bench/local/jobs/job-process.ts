@@ -20,7 +20,6 @@ import { measureStaleness } from '../replica-reads/staleness.js'
 import { measureConnections } from '../sentinels/connections.js'
 import { measureFrozenSentinel } from '../sentinels/frozen-sentinel.js'
 import { clientCalled } from '../setup/clients.js'
-import { measureSoak } from '../soak/soak.js'
 import { measureImports } from '../speed/import-cost.js'
 import { measureLatency } from '../speed/latency.js'
 import { measureMemory, measurePendingMemory } from '../speed/memory.js'
@@ -35,14 +34,7 @@ export type JobApi = {
 const interrupt = listenForInterrupt()
 const { signal } = interrupt
 
-const perform = async ({
-  kind,
-  clients,
-  run,
-  failovers = 0,
-  rounds = 20,
-  ...selection
-}: Job): Promise<Measurements> => {
+const perform = async ({ kind, clients, run, rounds = 20, ...selection }: Job): Promise<Measurements> => {
   if (isFaultKind(kind)) return measureFault(kind, clients, run, signal)
   if (isMachineKind(kind)) return measureLostMachine(kind, clients, run, signal)
   const adapters = clients.map(clientCalled)
@@ -89,8 +81,6 @@ const perform = async ({
       return measureImports(adapters, rounds)
     case 'full-size':
       return { samples: await measureFullSize(adapters, signal) }
-    case 'soak':
-      return measureSoak(adapters, failovers, signal)
     default:
       return kind satisfies never
   }

@@ -28,7 +28,6 @@ const OTHER_KINDS = [
   'cached-service',
   'import',
   'memory',
-  'soak',
   'full-size',
 ] as const
 export type Kind = FaultKind | MachineKind | (typeof OTHER_KINDS)[number]
@@ -87,8 +86,6 @@ export interface Job extends Selection {
   readonly clients: readonly string[]
   /** The number of the run, from 0: what is varied from run to run goes by it. */
   readonly run: number
-  /** How many failovers there are in it, where it is about many. */
-  readonly failovers?: number
   /** How often each client is measured in each case, where the clients take turns. */
   readonly rounds?: number
 }
@@ -98,8 +95,6 @@ export interface Measurements extends Partial<FaultResult> {
   readonly samples: readonly Sample[]
   readonly throughput?: readonly ThroughputCase[]
   readonly table?: ResultTable
-  /** What the samples were made of, to be kept with them. */
-  readonly details?: unknown
 }
 
 /** What came out of a job. */

@@ -162,34 +162,6 @@ const METRICS: readonly Metric[] = [
       goal: { median: 1.5 },
     },
   ]),
-  {
-    name: 'soak-through',
-    title: 'soak test: failovers completed before writes stopped for 30 s',
-    unit: 'count',
-  },
-  {
-    name: 'soak-heap-before',
-    title: 'soak test: heap growth in the second third, per failover',
-    unit: 'bytes',
-  },
-  {
-    name: 'soak-heap',
-    title: 'soak test: heap growth in the last third, per failover',
-    unit: 'bytes',
-    goal: { worst: 1024 },
-  },
-  {
-    name: 'soak-rss-before',
-    title: 'soak test: RSS growth in the second third, per failover',
-    unit: 'bytes',
-  },
-  {
-    name: 'soak-rss',
-    title: 'soak test: RSS growth in the last third, per failover',
-    unit: 'bytes',
-  },
-  { name: 'soak-sockets', title: 'soak test: leaked sockets', unit: 'count', goal: NONE },
-  { name: 'soak-listeners', title: 'soak test: leaked listeners', unit: 'count', goal: NONE },
 ]
 
 /** The default options do not promise to meet these goals. */

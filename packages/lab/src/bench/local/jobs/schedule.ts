@@ -22,8 +22,6 @@ export interface Plan extends Selection {
   readonly runs: number
   /** Replaces the number of rounds that each run adds, where the clients take turns. */
   readonly rounds?: number
-  /** How many failovers a cluster goes through where it is about many. */
-  readonly failovers: number
 }
 
 /** Kinds in which the clients take turns, with the number of rounds that each run adds. */
@@ -79,7 +77,6 @@ const participants = (kind: Kind, clients: readonly string[]): readonly string[]
       return clients.filter((name) => [OURS, DURABLE, TUNED].includes(name))
     case 'frozen-sentinel':
     case 'connections':
-    case 'soak':
       return clients
     default:
       return kind satisfies never
@@ -87,14 +84,13 @@ const participants = (kind: Kind, clients: readonly string[]): readonly string[]
 }
 
 /** All jobs: run by run, and each time another client goes first, so that noise hits all alike. */
-export const schedule = ({ kinds, clients, runs, rounds: ownRounds, failovers, rows, peers }: Plan): readonly Job[] =>
+export const schedule = ({ kinds, clients, runs, rounds: ownRounds, rows, peers }: Plan): readonly Job[] =>
   Array.from({ length: runs }, (_, run) => run).flatMap((run) =>
     kinds.flatMap((kind): readonly Job[] => {
       const order = rotate(participants(kind, clients), run)
       const rounds = ROUNDS_PER_RUN[kind] && (ownRounds ?? ROUNDS_PER_RUN[kind])
-      const repeatsItself = (rounds !== undefined && kind !== 'throughput') || kind === 'soak'
+      const repeatsItself = rounds !== undefined && kind !== 'throughput'
       if (order.length === 0 || (repeatsItself && run > 0)) return []
-      if (kind === 'soak') return [{ kind, clients: order, run, failovers }]
       if (isFaultKind(kind) && scenarioOf(kind).separateClusters)
         return order.map((client) => ({ kind, clients: [client], run }))
       if (rounds === undefined) return [{ kind, clients: order, run }]
@@ -109,7 +105,7 @@ const throughputTurns = (only: Selection): number =>
 
 /** The usual duration of a job. */
 const secondsFor = (job: Job): number => {
-  const { kind, clients, failovers = 0, rounds = 0 } = job
+  const { kind, clients, rounds = 0 } = job
   if (isFaultKind(kind)) return scenarioOf(kind).seconds
   if (isMachineKind(kind)) return MACHINE_SCENARIOS[kind].seconds
   switch (kind) {
@@ -152,8 +148,6 @@ const secondsFor = (job: Job): number => {
       return 25 + 1.7 * rounds
     case 'import':
       return 1 + rounds
-    case 'soak':
-      return 10 + 3 * failovers
     case 'full-size':
       return 450
     default:

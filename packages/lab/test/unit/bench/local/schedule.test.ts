@@ -10,7 +10,6 @@ const plan = (kind: Kind, more: Partial<Plan> = {}): Plan => ({
   kinds: [kind],
   clients: CLIENTS,
   runs: 1,
-  failovers: 7,
   ...more,
 })
 
@@ -71,7 +70,6 @@ describe('the schedule', () => {
   })
 
   it('does once what repeats itself', () => {
-    expect(schedule(plan('soak', { runs: 3 }))).toEqual([{ kind: 'soak', clients: CLIENTS, run: 0, failovers: 7 }])
     expect(schedule(plan('latency', { runs: 3 }))).toMatchObject([{ rounds: 9 }])
   })
 
