@@ -192,7 +192,8 @@ const failoverStages = (
     return true
   }
   const silence = new SilenceGuard({ redis, connector, timing, clock, ping })
-  const retriesPops = redis.options.maxRetriesPerRequest === null || Reflect.get(client, EXPECTS_RETRIES) === true
+  const isRegistered = Reflect.get(client, EXPECTS_RETRIES) === true
+  const retriesPops = redis.options.maxRetriesPerRequest === null || isRegistered
   const once = options && new ExactlyOnce({ ...shared, options, resend, retriesPops, delivery: () => delivery })
   const waitedMs: SilenceGuard['waitedMs'] = (command) => silence.waitedMs(command)
   const subscriber = new Subscriber({ ...shared, idleMs, gate: () => delivery.gate })
@@ -225,7 +226,7 @@ const failoverStages = (
     authentication: renewingAuthentication(redis, origin, timing, session),
     subscriber,
     delivery,
-    recovery: new Recovery(redis, connector, delivery, timing, clock),
+    recovery: new Recovery(redis, connector, delivery, timing, clock, isRegistered),
     once,
   }
 }

@@ -14,17 +14,20 @@ const MAX_REMEMBERED = 100
 /** Every attempt to reconnect fails with an error, which is worth reporting once in each outage. */
 export class ConnectionErrors {
   readonly #client: ClientEventBase
-  readonly #reported = new Set<string>()
+  /** The listeners that have heard each message. */
+  readonly #reported = new Map<string, WeakSet<object>>()
 
   constructor(client: ClientEventBase) {
     this.#client = client
   }
 
   /** Returns whether ioredis should emit the error, or print it for lack of a listener. */
-  passes(error: Error, hasListener: boolean): boolean {
-    if (this.#reported.has(error.message)) return false
-    if (this.#reported.size < MAX_REMEMBERED) this.#reported.add(error.message)
-    if (hasListener || !unheard.hasSubscribers) return true
+  passes(error: Error, listeners: readonly object[]): boolean {
+    const heard = this.#reported.get(error.message)
+    // A listener that is added during an outage, as by `once()`, would otherwise wait for ever.
+    if (heard && listeners.every((listener) => heard.has(listener))) return false
+    if (heard || this.#reported.size < MAX_REMEMBERED) this.#reported.set(error.message, new WeakSet(listeners))
+    if (listeners.length > 0 || !unheard.hasSubscribers) return true
     unheard.publish({ ...this.#client, error } satisfies ConnectionErrorMessage)
     return false
   }

@@ -20,15 +20,27 @@ export class Recovery implements Stage {
   readonly #delivery: Delivery
   readonly #clock: Clock
   readonly #discoveryTimeoutMs: number
+  readonly #repeatsErrors: boolean
   readonly #errors: ConnectionErrors
   #discovery: Discovery = 'running'
   #stopDiscovery: (() => void) | undefined
   #hasConnected = false
+  /** Whether the last attempt that has ended found no node to try. One that is still looking does not show that. */
+  #foundNoNode = false
   #attemptsWithoutTarget = 0
   /** Why the client ends, where ioredis would only say that it does. */
   #reason: SwitchmasterError | undefined
 
-  constructor(redis: Adapter, connector: TopologyConnector, delivery: Delivery, timing: Timing, clock: Clock) {
+  /** `repeatsErrors` is for an application that was written for ioredis, and may count the attempts by their errors. */
+  constructor(
+    redis: Adapter,
+    connector: TopologyConnector,
+    delivery: Delivery,
+    timing: Timing,
+    clock: Clock,
+    repeatsErrors = false,
+  ) {
+    this.#repeatsErrors = repeatsErrors
     this.#clock = clock
     this.#redis = redis
     this.#connector = connector
@@ -70,6 +82,7 @@ export class Recovery implements Stage {
       this.#errors.forget()
     }
     this.#hasConnected ||= status === 'ready'
+    if (status === 'close') this.#foundNoNode = this.#isLost
     if (status === 'ready') this.#discovery = 'over'
     else if (status === 'end') this.#connector.release()
     else if (status === 'close' && this.problem && this.#isLost && !this.#redis.isEnding) this.#lookAgain(this.problem)
@@ -80,10 +93,10 @@ export class Recovery implements Stage {
     }
   }
 
-  error(error: Error, hasListener: boolean): boolean {
-    if (this.#redis.status === 'ready') this.#errors.forget()
+  error(error: Error, listeners: readonly object[]): boolean {
+    if (this.#repeatsErrors || this.#redis.status === 'ready') this.#errors.forget()
     // ioredis drops most errors of a client that is ending.
-    return this.#redis.isEnding || this.#errors.passes(error, hasListener)
+    return this.#redis.isEnding || this.#errors.passes(error, listeners)
   }
 
   /** Tells the commands why ioredis gives them up, which its own error does not. */
@@ -109,7 +122,7 @@ export class Recovery implements Stage {
 
   /** Once sentinels are back and name a node, a client that has been connected waits for it as for any master that is down. */
   #enforceDiscovery(): void {
-    if (this.#hasConnected && !this.#isLost) {
+    if (this.#hasConnected && !this.#foundNoNode) {
       this.#discovery = 'over'
       this.#stopDiscovery = undefined
     } else this.#rejectWaiting()

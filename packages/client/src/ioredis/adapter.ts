@@ -115,8 +115,8 @@ export class Adapter {
       base(error, options)
     })
     this.#patch('silentEmit', (base, event, error) => {
-      const hasListener = this.#client.listenerCount(event) > 0
-      if (!(error instanceof Error) || this.#stages.every((stage) => stage.error?.(error, hasListener) ?? true))
+      const listeners = this.#client.rawListeners(event)
+      if (!(error instanceof Error) || this.#stages.every((stage) => stage.error?.(error, listeners) ?? true))
         base(event, error)
     })
     // A maintenance handoff brings another client's socket and handler, without a change of status.

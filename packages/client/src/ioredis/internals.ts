@@ -85,7 +85,7 @@ export interface Internals extends Pick<EventEmitter, 'emit' | 'listeners'> {
   sendCommand(command: Sendable, stream?: unknown): unknown
   connect(): Promise<void>
   disconnect(): void
-  listenerCount(event: string): number
+  rawListeners(event: string): object[]
   silentEmit(event: 'error', error: unknown): void
   setStatus(status: string, argument?: unknown): void
   handleReconnection(error: Error, item: Item): void

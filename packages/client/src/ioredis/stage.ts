@@ -50,7 +50,7 @@ export interface Stage {
   /** Is called when `commandTimeout` ends a command. Returns what the error reports. Only one stage has this method. */
   timeout?(command: Sendable): Error
   /** The client is about to emit an `error` event. Returns whether it should. */
-  error?(error: Error, hasListener: boolean): boolean
+  error?(error: Error, listeners: readonly object[]): boolean
   /** Is called before ioredis rejects the commands that are in flight, the queued ones, or both. */
   flush?(error: Error, queues: { readonly inFlight: boolean; readonly queued: boolean }): void
 }

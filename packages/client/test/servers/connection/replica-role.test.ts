@@ -95,7 +95,7 @@ it('a function that throws is CONFIG_INVALID and leaves nothing uncaught', async
   await using redis = new Redis(optionsFor(cluster, { role: 'slave', ...options }))
   const errors = errorsOf(redis)
   expect(codeOf(await rejection(redis.connect()))).toBe('CONFIG_INVALID')
-  await until(() => errors.length >= 4 || undefined, { timeoutMs: 5000, what: 'more attempts' })
+  await until(() => calls >= 4 || undefined, { timeoutMs: 5000, what: 'more attempts' })
   expect(new Set(errors.map(codeOf))).toEqual(new Set(['CONFIG_INVALID']))
   // Each after the delay that sentinelRetryStrategy gave.
   expect(calls).toBeLessThan(20)
@@ -156,7 +156,8 @@ it('without a replica the error says so, and the client goes on looking', async 
   await using redis = new Redis(optionsFor(lonely, { role: 'slave', lazyConnect: true }))
   const errors = errorsOf(redis)
   expect(codeOf(await rejection(redis.connect()))).toBe('NO_REPLICA_AVAILABLE')
-  await until(() => errors.length >= 3 || undefined, { timeoutMs: 5000, what: 'three attempts' })
+  // Each new listener hears the error again.
+  for (let attempts = 1; attempts < 3; attempts++) await new Promise((resolve) => redis.once('error', resolve))
   expect(new Set(errors.map(codeOf))).toEqual(new Set(['NO_REPLICA_AVAILABLE']))
 })
 

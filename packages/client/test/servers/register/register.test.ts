@@ -273,7 +273,7 @@ describe('what it says', () => {
   })
 
   it('is nothing in a process that never loads ioredis', async () => {
-    expect(await registered('', { SWITCHMASTER_COMMAND_TIMEOUT: '30.000' })).toMatchObject({ status: 0, stderr: '' })
+    expect(await registered('', { SWITCHMASTER_KEY_PREFIX: 'none' })).toMatchObject({ status: 0, stderr: '' })
   })
 
   it('warns of a main file into which ioredis is bundled', async () => {

@@ -47,7 +47,7 @@ it('checks every member that the types of the adapter declare', () => {
     },
   )
   expect(declared.length).toBeGreaterThan(35)
-  const documented = ['status', 'options', 'connect', 'disconnect', 'listenerCount']
+  const documented = ['status', 'options', 'connect', 'disconnect', 'rawListeners']
   expect(declared.filter((name) => !members.includes(name as string))).toEqual(['wantsText', ...documented, 'exec'])
 })
 
