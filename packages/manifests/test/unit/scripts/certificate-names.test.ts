@@ -37,7 +37,7 @@ test.for([
   for (const command of SHELLS) {
     const text = shell(
       command,
-      ['../../../chart-source/files/certificate-names'],
+      ['../../packages/manifests/chart-source/files/certificate-names'],
       `uncovered ${file} ${HOSTS.join(' ')}`,
     )
     expect(text.trim()).toBe(rejected.join(' '))

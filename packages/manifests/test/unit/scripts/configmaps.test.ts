@@ -23,7 +23,7 @@ const foldersOf = (all: readonly ManifestObject[]): Record<string, string>[] =>
   })
 
 test("the servers, the sentinels and the backup Jobs mount every script except the supervisor's", () => {
-  const wanted = readdirSync(SCRIPTS).filter((name) => !/^supervise(-.+)?\.sh$/.test(name))
+  const wanted = readdirSync(SCRIPTS).filter((name) => !/^(supervise(-.+)?\.sh|kustomization\.yaml)$/.test(name))
   expect(foldersOf(objects).map((folder) => Object.keys(folder).sort())).toEqual(Array(4).fill(wanted.sort()))
 })
 

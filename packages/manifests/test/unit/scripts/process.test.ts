@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { SHELLS, shell } from './shells.js'
+import { BASE, SHELLS, shell } from './shells.js'
 
 const HEALTHY =
   'aof_enabled:1 aof_rewrite_in_progress:0 aof_rewrite_scheduled:0 aof_last_bgrewrite_status:ok aof_last_write_status:ok role:slave'
@@ -18,7 +18,7 @@ describe.each(SHELLS.map((command) => [command.join(' '), command] as const))('i
     ['no room for it, and no AOF', `${HEALTHY.replace('enabled:1', 'enabled:0')} full`, 'default', 'saves'],
   ])('the final snapshot of a replica with %s', (_, INFO, ON_SIGTERM, expected) => {
     const text = `room_for_copy() { :; }; has_free_space() { ${!INFO.endsWith('full')}; }
-      ask_redis() { echo "$4"; if [ "$4" = save ]; then sed -n 's/^save //p' "$SCRIPTS/../defaults.conf"; else echo "$ON_SIGTERM"; fi; }
+      ask_redis() { echo "$4"; if [ "$4" = save ]; then sed -n 's/^save //p' "${BASE}defaults.conf"; else echo "$ON_SIGTERM"; fi; }
       if final_snapshot_is_useless "$INFO"; then echo skips; else echo saves; fi`
     expect(run(text, { INFO, ON_SIGTERM })).toBe(expected)
   })
