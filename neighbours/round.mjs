@@ -1,4 +1,5 @@
 import { Redis } from '@switchmaster/client'
+import { SHIPPED_DOWN_AFTER_MS } from '../packages/e2e/dist/clusters/local/server-scripts.js'
 import { startLocal } from '../packages/e2e/dist/index.js'
 import {
   APPLICATION_ENV,
@@ -72,15 +73,13 @@ async function deniedIn(cluster) {
  * Returns the figures of each neighbour, by client, the longest time without a new master, and what the servers denied.
  */
 export async function round({ neighbours, fault, times, clients, durable, hooks }) {
-  // The hook's pause is shorter than down-after, so it gets the recommended value.
-  const servers =
-    hooks || fault === 'failover with the hook' ? { hooks: true, downAfterMs: 2500 } : { downAfterMs: 1500 }
   const cluster = await startLocal({
     replicas: 2,
     sentinels: 3,
     failoverTimeoutMs: FAILOVER_TIMEOUT_MS,
     ...USERS,
-    ...servers,
+    downAfterMs: SHIPPED_DOWN_AFTER_MS,
+    hooks: hooks || fault === 'failover with the hook',
   })
   const sentinels = sentinelsOf(cluster)
   const programs = neighbours.map((neighbour) =>

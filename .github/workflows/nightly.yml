@@ -69,7 +69,7 @@ jobs:
       fail-fast: false
       matrix:
         suite: [explorer, differential, field-near, field-distant, neighbours, simulation, slow-data]
-        client: [default, durable]
+        client: [nondurable, default]
         servers: [plain, scripts]
     env:
       PART: ${{ matrix.suite }}-${{ matrix.client }}-${{ matrix.servers }}

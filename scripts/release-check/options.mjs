@@ -7,7 +7,7 @@ const MAX_SEED = 2_000_000_000
 export const USAGE = `Usage: npm run release:check -- [part...] [options]
 
 Runs the long tests on new seeds. The beginning of a name, such as "explorer" or
-"field-near-durable", selects parts. Without one, the parts for a release run.
+"field-near-default", selects parts. Without one, the parts for a release run.
 
 Options:
   --all        also run the parts that a release leaves to the nightly run

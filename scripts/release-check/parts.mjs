@@ -1,5 +1,9 @@
-// The parts of the release check. Each suite can run with default and durable clients, on plain servers and with the server scripts.
+// The parts of the release check. Each suite can run with the default client and with `durable: false`, on plain servers and with the
+// server scripts.
+import { readFileSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
+import { join } from 'node:path'
+import { root } from '../setup/paths.mjs'
 
 export const REPORT_FOLDER = 'release-report'
 export const MAX_SCALE = 10
@@ -12,11 +16,16 @@ const SEEDS_PER_PART = 10_000
 /** A schedule in real time mostly waits for the servers' timers, so five fit on two cores. A simulated one never waits. */
 const REAL_TIME_JOBS = Math.max(5, availableParallelism())
 
+/** Failures with a shorter value, which the explorer also draws, can be Sentinel's own. */
+const [, DOWN_AFTER_MS] = /down-after-milliseconds mymaster (\d+)/.exec(
+  readFileSync(join(root, 'server/sentinel.conf'), 'utf8'),
+)
+
 const field =
   (network) =>
   ({ isDurable, seed, report }) => [
     ['e2e', 'field', '--network', network, '--seed', String(seed), '--report', report].concat(
-      isDurable ? ['--client-options', '{"durable":true}'] : [],
+      isDurable ? ['--client-options', '{"durable":"preferred"}'] : [],
     ),
   ]
 
@@ -29,14 +38,17 @@ const explore = ({ isDurable, seeds, report }, count, jobs = REAL_TIME_JOBS) => 
     String(jobs),
     '--report',
     report,
+    '--down-after',
+    DOWN_AFTER_MS,
     // Shrinking one schedule can take half an hour.
     '--no-shrink',
     ...flags,
   ]
   // A seed also draws the client's options, and only about one in nine draws the defaults.
-  return isDurable
-    ? [command(count, '--durable', 'true')]
-    : [command(count / 2), command(count / 2, '--default-options')]
+  return [
+    command(count / 2, ...(isDurable ? ['--durable', 'true'] : [])),
+    command(count / 2, ...(isDurable ? ['--durable', 'preferred'] : []), '--default-options'),
+  ]
 }
 
 const differential = ({ isDurable, seeds }, count) =>
@@ -55,7 +67,7 @@ const SUITES = {
   explorer: (part) => explore(part, part.hasScripts ? 48 : 16),
   differential: (part) => {
     // The test for harm has no failover, and 913 consecutive seeds contain each of its combinations.
-    const harm = part.isDurable || part.hasScripts ? [] : [['differential', '--mode', 'harm', ...part.seeds(913)]]
+    const harm = !part.isDurable || part.hasScripts ? [] : [['differential', '--mode', 'harm', ...part.seeds(913)]]
     // A run fails if one of its ten faults never hits a command, and three programs for each fault are too few to rule that out.
     return [...differential(part, part.isDurable ? 60 : 30), ...harm]
   },
@@ -71,29 +83,29 @@ const SUITES = {
 }
 
 const PARTS = Object.keys(SUITES).flatMap((suite) =>
-  ['default', 'durable'].flatMap((client) =>
+  ['nondurable', 'default'].flatMap((client) =>
     ['plain', 'scripts'].map((servers) => ({ name: `${suite}-${client}-${servers}`, suite, client, servers })),
   ),
 )
 
 /**
- * A release has two hours on two cores, and leaves the other parts to the nightly run. Two combinations come first: the default client
- * on plain servers, which has the least protection, and the durable client with the scripts, which the manual recommends.
+ * A release has two hours on two cores, and leaves the other parts to the nightly run. Two combinations come first: `durable: false` on
+ * plain servers, which has the least protection, and the default with the scripts, which the manual recommends.
  */
 export const RELEASE_PREFIXES = [
   'explorer',
+  'differential-nondurable-plain',
   'differential-default',
-  'differential-durable-scripts',
-  'field-near-durable-scripts',
-  'field-distant-default-plain',
+  'field-near-default-scripts',
+  'field-distant-nondurable-plain',
   // This part also has a failover with the hook.
-  'neighbours-default-plain',
-  'neighbours-durable-scripts',
-  'simulation-default-plain',
-  'simulation-durable-scripts',
+  'neighbours-nondurable-plain',
+  'neighbours-default-scripts',
+  'simulation-nondurable-plain',
+  'simulation-default',
   // Slow data mainly tests the scripts' waits.
+  'slow-data-nondurable-scripts',
   'slow-data-default-scripts',
-  'slow-data-durable-scripts',
 ]
 
 /**
@@ -113,7 +125,7 @@ export function selectParts({ prefixes, seed: firstSeed, scale }) {
       nextSeed += count * scale
       return ['--seeds', `${nextSeed - count * scale}-${nextSeed - 1}`]
     }
-    const [isDurable, hasScripts] = [client === 'durable', servers === 'scripts']
+    const [isDurable, hasScripts] = [client === 'default', servers === 'scripts']
     const commands = SUITES[suite]({ isDurable, hasScripts, seed, seeds, report: `${REPORT_FOLDER}/${name}-${seed}` })
     return { name, commands: commands.map((command) => (hasScripts ? [...command, '--hooks'] : command)) }
   })

@@ -18,22 +18,23 @@ it('the nightly workflow runs every part of the release check', () => {
 
 it('a release runs fewer parts, with every suite and both clients', () => {
   const kindsOf = (args, ignored) => new Set(namesOf(args).map((name) => name.replaceAll(ignored, '')))
-  expect(namesOf([])).toHaveLength(15)
-  for (const ignored of [/-(default|durable)-.*/g, /-(near|distant|plain|scripts)/g])
+  expect(namesOf([])).toHaveLength(16)
+  for (const ignored of [/-(default|nondurable)-.*/g, /-(near|distant|plain|scripts)/g])
     expect(kindsOf([], ignored)).toEqual(kindsOf(['--all'], ignored))
 })
 
 it("a part's commands have the client and the servers of its name", () => {
   for (const { name, commands } of readOptions(['--all']).parts) {
     for (const line of commands.map((command) => commandLine(command).replace(name, ''))) {
-      expect(/durable|faults/.test(line), line).toBe(name.includes('durable'))
+      expect(/durable|faults|harm/.test(line), line).toBe(name.includes('default'))
+      expect(line.includes('--down-after 2500'), line).toBe(line.includes(' explore '))
       expect(line.includes('--hooks'), line).toBe(name.endsWith('scripts'))
     }
   }
 })
 
-it('the fault fuzzer runs default clients with random options and with the defaults', () => {
-  const { parts } = readOptions(['explorer-default'])
+it('the fault fuzzer runs both clients with random options and with the defaults', () => {
+  const { parts } = readOptions(['explorer-default-plain', 'explorer-nondurable-plain'])
   expect(parts.map(({ commands }) => commands.map((command) => command.includes('--default-options')))).toEqual([
     [false, true],
     [false, true],

@@ -7,6 +7,9 @@ export const HOOK = 'failover-hook.sh'
 export const LISTENER = 'hook-listener.sh'
 export const SUPERVISOR = 'supervise.sh'
 
+/** The value in the shipped sentinel.conf. */
+export const SHIPPED_DOWN_AFTER_MS = 2500
+
 const PACKAGE = fileURLToPath(new URL('../../..', import.meta.url))
 const SERVER = join(PACKAGE, '../../server')
 

@@ -3,6 +3,7 @@ import { until } from '../../base/wait.js'
 import type { ClusterNode } from '../../clusters/cluster.js'
 import { published } from '../../clusters/events.js'
 import type { LocalCluster } from '../../clusters/local/cluster.js'
+import { SHIPPED_DOWN_AFTER_MS } from '../../clusters/local/server-scripts.js'
 import type { ClientPlace, Endpoints } from '../../clusters/network.js'
 import { waitUntilInSync } from '../../faults/recovery.js'
 import type { FaultKind, Moment, Progress } from './moments.js'
@@ -117,7 +118,7 @@ const outage =
     const [{ master }, since] = [cluster, performance.now()]
     const end = await strike(context, master, await fade(context, caught))
     // Sentinels that notice a fault together split their votes.
-    await setDownAfter(context, (index) => 1200 + 400 * index)
+    await setDownAfter(context, (index) => SHIPPED_DOWN_AFTER_MS + 400 * index)
     await cluster.events.waitFor(published(event), { since, timeoutMs: 60_000, signal })
     await end()
     await cluster.heal()

@@ -22,10 +22,12 @@ import { shrink } from './shrink.js'
 /** What is to be played: each plan with the name of its folder. */
 const plansOf = async ({ choice, simulation }: ExploreOptions): Promise<readonly (readonly [string, Plan])[]> => {
   if (choice.from === 'seeds') {
-    const { seeds, hasDefaultOptions, hasHooks, hasSlowData, durable } = choice
+    const { seeds, hasDefaultOptions, hasHooks, hasSlowData, durable, downAfterMs } = choice
     return seeds.map((seed) => {
       const drawn = {
-        ...(simulation ? drawSimulatedPlan(seed, hasHooks) : (hasHooks ? drawPlanWithHooks : drawPlan)(seed)),
+        ...(simulation
+          ? drawSimulatedPlan(seed, hasHooks, downAfterMs)
+          : (hasHooks ? drawPlanWithHooks : drawPlan)(seed, downAfterMs)),
         ...(hasDefaultOptions && { client: DEFAULT_CLIENT }),
       }
       const name = `seed-${seed}${simulation ? '-simulated' : ''}${hasHooks ? '-hooks' : ''}${hasDefaultOptions ? '-default' : ''}${durable ? `-durable-${durable}` : ''}`

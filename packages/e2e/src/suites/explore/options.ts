@@ -5,7 +5,7 @@ import { classOf, classWithHooksOf } from './plan/draw.js'
 import { SIMULATED_CLASSES, simulatedClassOf } from './plan/draw-simulated.js'
 import type { DurableChoice } from './plan/durable.js'
 
-interface Values extends Partial<Readonly<Record<'times' | 'seeds' | 'plan' | 'durable', string>>> {
+interface Values extends Partial<Readonly<Record<'times' | 'seeds' | 'plan' | 'durable' | 'downAfter', string>>> {
   readonly class?: readonly string[]
   readonly defaultOptions?: boolean
   readonly hooks?: boolean
@@ -31,6 +31,7 @@ const COMMAND_LINE = commandLine<Values>('switchmaster-e2e explore', (command) =
     .addOption(repeatable('--class <name>', `run only this class: ${ALL_CLASSES.join(', ')}`))
     .option('--default-options', 'give the client its default options instead of random ones, apart from durable')
     .option('--hooks', 'run the servers with the failover hook and the supervisor, and add the class scripts')
+    .option('--down-after <ms>', 'give every cluster this down-after-milliseconds instead of a drawn one')
     .option('--slow-data', 'inject the faults during slow snapshots, AOF rewrites, resyncs and loads')
     .option(
       '--durable <replicas>',
@@ -54,6 +55,7 @@ type Choice =
       readonly hasHooks: boolean
       readonly hasSlowData: boolean
       readonly durable?: DurableChoice
+      readonly downAfterMs?: number
     }
   | { readonly from: 'file'; readonly file: string; readonly times: number }
 
@@ -113,6 +115,10 @@ export const readOptions = (args: readonly string[], start: () => number = anywh
     throw new Error(
       '--plan already specifies the cluster: leave out --slow-data, and set cluster.slowData in the file.',
     )
+  if (plan !== undefined && values.downAfter !== undefined)
+    throw new Error(
+      '--plan already specifies the cluster: leave out --down-after, and set cluster.downAfterMs in the file.',
+    )
   if (simulate && hasSlowData) throw new Error('--slow-data cannot be used with --simulate.')
   if (values.class?.includes('scripts') && !hasHooks) throw new Error('The class scripts needs --hooks.')
   if (plan !== undefined) return { ...shared, choice: { from: 'file', file: plan, times: times ?? 1 } }
@@ -135,6 +141,7 @@ export const readOptions = (args: readonly string[], start: () => number = anywh
       hasHooks,
       hasSlowData,
       ...durable,
+      ...(values.downAfter !== undefined && { downAfterMs: wholeNumber('down-after', values.downAfter) }),
     },
   }
 }

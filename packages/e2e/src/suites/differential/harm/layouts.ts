@@ -1,6 +1,7 @@
 import type { ClusterNode } from '../../../clusters/cluster.js'
 import type { LocalCluster } from '../../../clusters/local/cluster.js'
 import type { LocalOptions } from '../../../clusters/local/options.js'
+import { SHIPPED_DOWN_AFTER_MS } from '../../../clusters/local/server-scripts.js'
 import { CALM_DOWN_AFTER_MS } from '../faults.js'
 
 /** A cluster whose master is healthy, whatever else it lacks. */
@@ -22,7 +23,7 @@ export interface Layout {
   readonly steadyMs: number
 }
 
-const downAfterMs = 2000
+const downAfterMs = SHIPPED_DOWN_AFTER_MS
 
 /** Waits until each running sentinel has sent an event about a server. */
 const announced = async (

@@ -41,8 +41,8 @@ const drawTraffic = (random: Random): TrafficSettings => ({
 })
 
 /** The plan of a seed in the simulation. */
-export const drawSimulatedPlan = (seed: number, hasHooks: boolean): Plan => {
-  const plan = drawPlanOfClass(seed, simulatedClassOf(seed))
+export const drawSimulatedPlan = (seed: number, hasHooks: boolean, downAfterMs?: number): Plan => {
+  const plan = drawPlanOfClass(seed, simulatedClassOf(seed), downAfterMs)
   const random = new Random(~seed)
   const traffic = drawTraffic(random)
   const steps = plan.class in TROUBLES ? withTriggers(random, plan.steps) : plan.steps.map(withSmallBatch)

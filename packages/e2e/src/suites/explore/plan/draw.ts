@@ -1,4 +1,5 @@
 import { Random } from '../../../base/random.js'
+import { SHIPPED_DOWN_AFTER_MS } from '../../../clusters/local/server-scripts.js'
 import { awaitsChoice, durationOf } from '../../../faults/fault.js'
 import type { ClientOptions, ClusterSettings, ScheduleClass } from '../../../recording/format.js'
 import { CLASSES } from '../../../recording/format.js'
@@ -17,7 +18,7 @@ const LATEST_MS = 9_000
 const HEALTHY_TIMEOUTS = { downAfterMs: 10_000, failoverTimeoutMs: 10_000 }
 
 /** The settings of the shipped configuration files. */
-const SHIPPED_SETTINGS = { downAfterMs: 2500, failoverTimeoutMs: 10_000, minReplicasToWrite: 1 }
+const SHIPPED_SETTINGS = { downAfterMs: SHIPPED_DOWN_AFTER_MS, failoverTimeoutMs: 10_000, minReplicasToWrite: 1 }
 
 const drawClient = (random: Random): ClientOptions => ({
   failover: {
@@ -91,11 +92,12 @@ export const classOf = (seed: number): ScheduleClass => CLASSES[seed % CLASSES.l
 /** With the server scripts, every third seed tests them, and the others keep their class. */
 export const classWithHooksOf = (seed: number): ScheduleClass => (seed % 3 === 0 ? 'scripts' : classOf(seed))
 
-export const drawPlanOfClass = (seed: number, kind: ScheduleClass): Plan => {
+/** `downAfterMs` replaces the drawn value before the faults are drawn, because their durations depend on it. */
+export const drawPlanOfClass = (seed: number, kind: ScheduleClass, downAfterMs?: number): Plan => {
   const random = new Random(seed)
   const client = drawClient(random)
   const finds = random.chance(0.75) ? 'sentinels' : 'service'
-  const cluster = drawCluster(random, kind)
+  const cluster = { ...drawCluster(random, kind), ...(downAfterMs && { downAfterMs }) }
   const steps = drawStepsOfClass(random, kind, cluster)
   // A partition has to last until the master is replaced.
   const ends = ['lossy', 'isolated', 'single'].includes(kind)
@@ -107,11 +109,11 @@ export const drawPlanOfClass = (seed: number, kind: ScheduleClass): Plan => {
 }
 
 /** The plan of a seed, always the same. */
-export const drawPlan = (seed: number): Plan => drawPlanOfClass(seed, classOf(seed))
+export const drawPlan = (seed: number, downAfterMs?: number): Plan => drawPlanOfClass(seed, classOf(seed), downAfterMs)
 
 /** The plan of a seed for a cluster with the server scripts. Half of the killed servers take their scripts with them. */
-export const drawPlanWithHooks = (seed: number): Plan => {
-  const plan = drawPlanOfClass(seed, classWithHooksOf(seed))
+export const drawPlanWithHooks = (seed: number, downAfterMs?: number): Plan => {
+  const plan = drawPlanOfClass(seed, classWithHooksOf(seed), downAfterMs)
   const random = new Random(~seed)
   const steps = plan.steps.map(({ atMs, fault }) => ({
     atMs,

@@ -2,6 +2,7 @@ import { randomBytes, randomInt } from 'node:crypto'
 import type { LocalCluster } from '../../../clusters/local/cluster.js'
 import type { Resolver } from '../../../clusters/local/network/resolver.js'
 import { resolveLocalOptions } from '../../../clusters/local/options.js'
+import { SHIPPED_DOWN_AFTER_MS } from '../../../clusters/local/server-scripts.js'
 import { startWithSettings } from '../../../clusters/local/start.js'
 import { applicationUsers } from '../../../clusters/local/users.js'
 import type { ClusterSettings } from '../../../recording/format.js'
@@ -12,7 +13,7 @@ import { CATALOG_KEYS, databaseOf, ROLES } from '../record.js'
 export const CLUSTER: ClusterSettings = {
   replicas: 2,
   sentinels: 3,
-  downAfterMs: 2500,
+  downAfterMs: SHIPPED_DOWN_AFTER_MS,
   failoverTimeoutMs: 10_000,
   persists: true,
 }

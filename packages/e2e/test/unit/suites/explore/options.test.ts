@@ -44,6 +44,8 @@ it.each([
   [['--default-options', '--plan', 'plan.json'], /leave out .*--default-options/],
   [['--hooks', '--plan', 'plan.json'], /leave out --hooks/],
   [['--slow-data', '--plan', 'plan.json'], /leave out --slow-data/],
+  [['--down-after', '2500', '--plan', 'plan.json'], /leave out --down-after/],
+  [['--down-after', '0'], /--down-after/],
   [['--slow-data', '--simulate'], /cannot be used with --simulate/],
   [['--class', 'scripts'], /needs --hooks/],
   [['--class', 'scripts', '--hooks', '--seeds', '30000000'], undefined],

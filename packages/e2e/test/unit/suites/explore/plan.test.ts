@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest'
+import { SHIPPED_DOWN_AFTER_MS, shippedMonitorConfig } from '../../../../src/clusters/local/server-scripts.js'
 import type { Fault } from '../../../../src/faults/fault.js'
 import { CLASSES } from '../../../../src/recording/format.js'
 import { describePlan } from '../../../../src/suites/explore/plan/describe.js'
@@ -19,6 +20,14 @@ const faultsOf = (kind: Plan['class']): readonly Fault[] =>
 it('a seed always makes the same plan, and another one a different plan', () => {
   for (const plan of plans.slice(0, 50)) expect(drawPlan(plan.seed)).toEqual(plan)
   expect(new Set(plans.map(({ steps }) => JSON.stringify(steps))).size).toBeGreaterThan(990)
+})
+
+it('a plan can have the shipped down-after, and keeps its other settings', () => {
+  expect(String(SHIPPED_DOWN_AFTER_MS)).toBe(shippedMonitorConfig()['down-after-milliseconds'])
+  for (const { seed, client, cluster } of plans.slice(0, 50)) {
+    const expected = { client, cluster: { ...cluster, downAfterMs: SHIPPED_DOWN_AFTER_MS } }
+    expect(drawPlan(seed, SHIPPED_DOWN_AFTER_MS)).toMatchObject(expected)
+  }
 })
 
 it('the classes take turns, so that any few seeds in a row have all of them', () => {
