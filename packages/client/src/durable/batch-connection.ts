@@ -588,7 +588,8 @@ export class BatchConnection {
     const writes = kind !== 'message'
     if (restriction === 'must-block' && this.#phase === 'finishing') return
     if (sender.goesUnmarked(writes)) {
-      if (sender.isOpenUnmarked(writes) && (isFirst || kind !== 'blocking')) sender.sendUnmarked(entry)
+      if (!this.#isFenced && sender.isOpenUnmarked(writes) && (isFirst || kind !== 'blocking'))
+        sender.sendUnmarked(entry)
       return
     }
     if (this.#isHeld(entry) || (!isFirst && recorder.loadsTooEarly(command))) return
@@ -614,6 +615,12 @@ export class BatchConnection {
     if (isAlone && route === 'script') sender.sendWaitingPop(entry)
     else if (isAlone) sender.sendAlone(entry)
     else if (sender.hasRoomForBatch) this.#sendBatch(kind === 'blocking' ? [entry] : this.#gather(entry, route), route)
+  }
+
+  /** The gate holds new writes from the start of a failover. Older ones wait here, because without a marker they cannot be retried. */
+  get #isFenced(): boolean {
+    const { watch, access } = this.#parts.connector
+    return this.#phase === 'open' && watch.isFenced && access.settings.failover.fence !== 'off'
   }
 
   #isHeld(write: Entry): boolean {

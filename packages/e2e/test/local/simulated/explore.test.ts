@@ -50,6 +50,7 @@ describe('explore --simulate', { timeout: 900_000 }, () => {
     ['the master of a user without INFO restarts at once', '1090001371 --durable preferred --hooks'],
     ['a user without WAIT starts in a partition', '1090002388 --durable preferred --hooks'],
     ['a worker disconnects while a WAIT is ahead of its pop', '1090030717 --durable preferred'],
+    ['writes without a marker wait in a partition that ends at the election', '1090034838 --durable preferred --hooks'],
     ['a process that is closing loses its master', '1090002090 --durable preferred'],
   ])('passes when %s', async ([, args]) => {
     expect(await explore('--simulate', '--seeds', ...args.split(' '))).toContain('1 of 1 schedules passed')
