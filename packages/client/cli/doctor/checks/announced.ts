@@ -13,6 +13,9 @@ import { isAnnouncedAsLoopback } from '../announced-addresses.js'
 import type { Check } from '../check.js'
 import { announce, announceSentinel } from './telling.js'
 
+/** A running sentinel sends a hello every 2 s. An older one can be that of `recover`, which uses the name of a lost peer. */
+const MAX_HELLO_AGE_MS = 5000
+
 const isOnlineReplica = (observation: Observation, server: Address): boolean =>
   answering(observation)
     .flatMap(({ word }) => connectedReplicas(word.info))
@@ -30,7 +33,7 @@ const announcesWrongly = (observation: Observation, server: NodeSeen | SentinelS
     recordsOf(observation, server).some((record) => {
       const heardMsAgo = numberIn(record, 'last-hello-message')
       const lostMsAgo = numberIn(record, 's-down-time')
-      return heardMsAgo !== undefined && lostMsAgo !== undefined && heardMsAgo < lostMsAgo
+      return heardMsAgo !== undefined && lostMsAgo !== undefined && heardMsAgo < Math.min(lostMsAgo, MAX_HELLO_AGE_MS)
     }))
 
 /** Whether its address is at fault, and neither the server nor the way to it. */

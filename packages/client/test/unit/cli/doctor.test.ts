@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { Observation } from '../../../cli/cluster/observation.js'
 import type { Layer } from '../../../cli/cluster/visit.js'
 import { apply } from '../../../cli/doctor/check.js'
+import { wrongAddressAnnounced } from '../../../cli/doctor/checks/announced.js'
 import { minReplicas } from '../../../cli/doctor/checks/isolation.js'
 import { parseUsers } from '../../../cli/doctor/users.js'
 import { CHECKS, HOST, masterAt, observed, recorded, replicaAt, sentinelAt, unreached } from './observations.js'
@@ -274,6 +275,15 @@ describe('what doctor finds', () => {
     expect(commandsIn(observed(sentinelAt(26379, { refused: ['SENTINEL REPLICAS', 'PING', 'SUBSCRIBE'] })))).toEqual([
       "redis-cli -h 10.0.0.1 -p 26379 ACL SETUSER default '+sentinel|replicas' +ping '&*' +subscribe",
     ])
+  })
+
+  it.each([
+    ['1500', 1],
+    ['45000', 0],
+  ])('takes a lost sentinel for alive only while its hellos go on (%s ms ago)', (age, findings) => {
+    const record = { ...down, 's-down-time': '60000', 'last-hello-message': age }
+    const observation = observed(lost(26381, 'route'), ...recorded(26381, record).slice(0, 2))
+    expect(wrongAddressAnnounced.find(observation)).toHaveLength(findings)
   })
 
   it('warns if min-replicas-max-lag 0 disables min-replicas-to-write', () => {
