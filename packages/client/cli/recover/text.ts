@@ -38,7 +38,7 @@ export const surveyAsText = (
   const isLost = missing.some((node) => sameAddress(node, master))
   return [
     table([
-      ['ADDRESS', 'STATE', 'DATA', 'KEYS', 'HISTORY', 'OFFSET', 'CURRENT UNTIL'],
+      ['ADDRESS', 'STATE', 'DATA', 'KEYS', 'HISTORY', 'OFFSET', 'NOTHING AFTER'],
       ...copies.map(rowOf),
       ...absent,
     ]),
@@ -55,7 +55,7 @@ const lossOf = ({ chosen, missing }: Promotion): string => {
   const until =
     chosen.currentUntil === undefined
       ? 'It is not known how old its data is.'
-      : `It was current until about ${timeOf(chosen.currentUntil)}.`
+      : `It has no write from after ${timeOf(chosen.currentUntil)}. Its data can be older than that by repl-timeout (20 s on the recommended servers), because a replica notices a silent master that late.`
   const holders = missing.length > 0 ? missing.map(formatAddress).join(' or ') : 'another node'
   return `${until} Writes that only reached ${holders} are lost, including durable ones.`
 }
