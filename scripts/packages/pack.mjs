@@ -41,7 +41,6 @@ const quoted = (word) => (/^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replac
 /** `npm pack` copies the tarball into the project and prints its name, so the lockfile works in every checkout. */
 export const installLine = (clone, name) =>
   [
-    'mkdir -p vendor',
-    `tgz=$(npm pack --loglevel error --pack-destination vendor ${quoted(join(clone, 'tarballs'))}/*-${name}-*.tgz)`,
-    `npm install${name === 'client' ? '' : ' --save-dev'} "./vendor/$tgz"`,
-  ].join(' && ')
+    name === 'client' ? 'npm install' : 'npm install --save-dev',
+    `"./vendor/$(mkdir -p vendor && npm pack --loglevel error --pack-destination vendor ${quoted(join(clone, 'tarballs'))}/*-${name}-*.tgz)"`,
+  ].join(' ')

@@ -54,6 +54,6 @@ it('no root command has a hook, which npm would run before the set-up has instal
 
 it('the install line of `npm run pack` is quoted for the shell', () => {
   expect(installLine("/it's $here", 'e2e')).toBe(
-    `mkdir -p vendor && tgz=$(npm pack --loglevel error --pack-destination vendor '/it'\\''s $here/tarballs'/*-e2e-*.tgz) && npm install --save-dev "./vendor/$tgz"`,
+    `npm install --save-dev "./vendor/$(mkdir -p vendor && npm pack --loglevel error --pack-destination vendor '/it'\\''s $here/tarballs'/*-e2e-*.tgz)"`,
   )
 })

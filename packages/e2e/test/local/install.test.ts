@@ -84,7 +84,7 @@ beforeAll(async () => {
   await once(registry.listen(0, '127.0.0.1'), 'listening')
   // One install for all three printed lines saves time. The night tests run the lines as they are.
   const paths = pack()
-    .map((line) => `"./vendor/$(${line.slice(0, line.indexOf(' && npm install'))} && echo "$tgz")"`)
+    .map((line) => line.slice(line.indexOf('"')))
     .join(' ')
   // Yarn has a default registry of its own, and its cache would serve an earlier tarball of the same version.
   const yarnOptions = `--registry ${await sh('npm config get registry', base)} --cache-folder ${join(base, 'cache')}`

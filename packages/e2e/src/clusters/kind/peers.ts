@@ -12,7 +12,7 @@ const explainMissingPeer = (error: unknown): unknown => {
     [
       'The Kubernetes driver needs the optional peer dependencies @kubernetes/client-node and @switchmaster/manifests.',
       'Run `npm run pack` in a clone of Switchmaster, and then in your project:',
-      '  mkdir -p vendor && tgz=$(npm pack --loglevel error --pack-destination vendor /path/to/switchmaster/tarballs/*-manifests-*.tgz) && npm install --save-dev "./vendor/$tgz" @kubernetes/client-node@2',
+      '  npm install --save-dev "./vendor/$(mkdir -p vendor && npm pack --loglevel error --pack-destination vendor /path/to/switchmaster/tarballs/*-manifests-*.tgz)" @kubernetes/client-node@2',
     ].join('\n'),
     error,
   )
