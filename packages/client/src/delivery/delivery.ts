@@ -308,6 +308,11 @@ export class Delivery implements Stage {
   }
 
   #errorReply(item: Item, error: Error, next: Deliver): void {
+    // The password has changed since the connector checked it. ioredis would reject every waiting command for that.
+    if (this.#options.redis.status === 'connect' && error.message.startsWith('WRONGPASS')) {
+      this.#options.connector.drop()
+      return
+    }
     const { command } = item
     // An error of this package is the retry policy's conclusion, and no reply of the server.
     if (error instanceof SwitchmasterError) {

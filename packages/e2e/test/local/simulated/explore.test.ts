@@ -51,6 +51,7 @@ describe('explore --simulate', { timeout: 900_000 }, () => {
     ['a user without WAIT starts in a partition', '1090002388 --durable preferred --hooks'],
     ['a worker disconnects while a WAIT is ahead of its pop', '1090030717 --durable preferred'],
     ['writes without a marker wait in a partition that ends at the election', '1090034838 --durable preferred --hooks'],
+    ['a password changes during the handshake', '627470532 --durable true --hooks --down-after 2500'],
     ['a process that is closing loses its master', '1090002090 --durable preferred'],
   ])('passes when %s', async ([, args]) => {
     expect(await explore('--simulate', '--seeds', ...args.split(' '))).toContain('1 of 1 schedules passed')
