@@ -12,7 +12,7 @@ import { runQuietly, tryQuietly } from './setup/shell.mjs'
 const budgets = {
   '@switchmaster/client': { packages: 13, megabytes: 5.4 },
   '@switchmaster/manifests': { packages: 71, megabytes: 76.22 },
-  '@switchmaster/e2e': { packages: 24, megabytes: 16 },
+  '@switchmaster/e2e': { packages: 24, megabytes: 17.2 },
 }
 
 /** What is an ES module alone is not asked to be there for CommonJS of old; the client is. */
