@@ -24,7 +24,7 @@ export class Recovery implements Stage {
   readonly #errors: ConnectionErrors
   #discovery: Discovery = 'running'
   #stopDiscovery: (() => void) | undefined
-  #hasConnected = false
+  #hadMaster = false
   /** Whether the last attempt that has ended found no node to try. One that is still looking does not show that. */
   #foundNoNode = false
   #attemptsWithoutTarget = 0
@@ -81,7 +81,7 @@ export class Recovery implements Stage {
       this.#attemptsWithoutTarget = 0
       this.#errors.forget()
     }
-    this.#hasConnected ||= status === 'ready'
+    this.#hadMaster ||= status === 'ready' && this.#connector.isForMaster
     if (status === 'close') this.#foundNoNode = this.#isLost
     if (status === 'ready') this.#discovery = 'over'
     else if (status === 'end') this.#connector.release()
@@ -120,12 +120,12 @@ export class Recovery implements Stage {
     if (this.#connector.hasNews) this.#redis.reconnectNow()
   }
 
-  /** Once sentinels are back and name a node, a client that has been connected waits for it as for any master that is down. */
+  /**
+   * Once sentinels are back and name a master, a client that has had one waits for it as for any master that is down.
+   * That they name a replica means less: they do so for a moment each time that they try to reach a dead one.
+   */
   #enforceDiscovery(): void {
-    if (this.#hasConnected && !this.#foundNoNode) {
-      this.#discovery = 'over'
-      this.#stopDiscovery = undefined
-    } else this.#rejectWaiting()
+    if (!this.#hadMaster || this.#foundNoNode) this.#rejectWaiting()
   }
 
   /** Whether the sentinels name no node to try, or have named it before all of them fell silent. */
