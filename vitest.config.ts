@@ -38,7 +38,7 @@ const projects: NonNullable<TestProjectInlineConfiguration['test']>[] = [
     ...withoutServers,
   },
   { name: 'failover', include: files.failover, exclude: localLeftOut, ...alone(2) },
-  { name: 'paired', include: files.paired, exclude: localLeftOut, maxWorkers: 2, ...onProcesses(3) },
+  { name: 'paired', include: files.paired, exclude: localLeftOut, maxWorkers: 3, ...onProcesses(3) },
   {
     name: 'local',
     include: files.local,

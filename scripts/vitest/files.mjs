@@ -49,7 +49,7 @@ export const failover = [
 ]
 
 /**
- * Tests on real processes that run two files at a time. A file belongs here only if it mostly waits, asserts no upper
+ * Tests on real processes that run three files at a time. A file belongs here only if it mostly waits, asserts no upper
  * bound on a duration, runs no writers at full speed, and writes nothing into the checkout.
  */
 export const paired = [
