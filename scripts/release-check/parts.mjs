@@ -13,8 +13,11 @@ export const MIN_SEED = 40_000_000
 /** Each part has its own seeds, so that it repeats alone as it ran in the whole check. */
 const SEEDS_PER_PART = 10_000
 
-/** A schedule in real time mostly waits for the servers' timers, so five fit on two cores. A simulated one never waits. */
-const REAL_TIME_JOBS = Math.max(5, availableParallelism())
+/**
+ * On plain servers, a schedule in real time mostly waits for their timers, so five fit on two cores. The hooks of one failover
+ * start many processes, and miss their deadlines without CPU to spare. A simulated schedule never waits.
+ */
+const jobsFor = ({ hasScripts }) => Math.max(hasScripts ? 1 : 5, availableParallelism())
 
 /** Failures with a shorter value, which the explorer also draws, can be Sentinel's own. */
 const [, DOWN_AFTER_MS] = /down-after-milliseconds mymaster (\d+)/.exec(
@@ -29,7 +32,8 @@ const field =
     ),
   ]
 
-const explore = ({ isDurable, seeds, report }, count, jobs = REAL_TIME_JOBS) => {
+const explore = (part, count, jobs = jobsFor(part)) => {
+  const { isDurable, seeds, report } = part
   const command = (times, ...flags) => [
     'e2e',
     'explore',
