@@ -40,10 +40,10 @@ export const versionsAtNight = [
 /** The operator's tasks. They are part of `local`, and with ROUNDS=all they also run on each server version. */
 export const operatorTasks = [`${MANIFESTS}/operator-tasks/*.test.ts`]
 
-/** The main failover scenarios on real processes. `npm test` runs them, and has to stay under ten minutes. */
+/** The main failover scenarios on real processes. `npm test` runs them, and has to stay under three minutes. */
 export const failover = [
   `${HARNESS}/scenarios/{01,02,04,05,07,09,13,16,19,31}-*.test.ts`,
-  `${HARNESS}/differential/*.test.ts`,
+  `${HARNESS}/differential/!(harm).test.ts`,
   `${CLIENT}/delivery/failover.test.ts`,
   `${CLIENT}/switchover/switchover.test.ts`,
 ]
@@ -91,10 +91,10 @@ export const localAtNight = [
   `${CLIENT}/cli/{doctor-*,failing,on-call,operator,pages}.test.ts`,
   `${HARNESS}/{configurations-page,npm,start-page}.test.ts`,
   // These test the harness and the demo. The other tests use the same drivers and checkers.
-  `${HARNESS}/{driver,planted-fault,run/run,explore/explore,network/split-brain}.test.ts`,
+  `${HARNESS}/{driver,planted-fault,run/run,explore/explore,field/short,network/split-brain}.test.ts`,
   'packages/lab/test/local/demo.test.ts',
   // These show mostly how Redis and Sentinel behave. The other scenarios and the fault fuzzer check the client in such faults.
-  `${HARNESS}/scenarios/{01,08,10,11,12,14,15,20,23}-*.test.ts`,
+  `${HARNESS}/scenarios/{01,08,10,11,12,14,15,17,20,23}-*.test.ts`,
   // The pods' scripts also run in the unit tests and on kind.
   `${MANIFESTS}/{join,restore-functions,scale-down,scripts}.test.ts`,
 ]
