@@ -10,6 +10,8 @@ import type { Delivery } from './delivery.js'
 /** Whether a node to connect to is still being looked for, and for too long already. */
 type Discovery = 'running' | 'overdue' | 'over'
 
+const isBroken = ({ code }: NodeJS.ErrnoException): boolean => code === 'EPIPE' || code === 'ECONNRESET'
+
 /**
  * Keeps an ioredis client out of the states in which it would wait for nothing: cuts its back-off short when there is
  * another node to try, and tells commands why they could not be sent.
@@ -94,7 +96,10 @@ export class Recovery implements Stage {
   }
 
   error(error: Error, listeners: readonly object[]): boolean {
-    if (this.#repeatsErrors || this.#redis.status === 'ready') this.#errors.forget()
+    const isReady = this.#redis.status === 'ready'
+    // A failover closes the old master's connections. Whether the socket then reports an error depends on what was being written.
+    if (isReady && !this.#repeatsErrors && this.#connector.watch.isFailingOver && isBroken(error)) return false
+    if (this.#repeatsErrors || isReady) this.#errors.forget()
     // ioredis drops most errors of a client that is ending.
     return this.#redis.isEnding || this.#errors.passes(error, listeners)
   }

@@ -3,7 +3,7 @@ import { logTo, Redis } from '@switchmaster/client'
 import { recordMetrics } from '@switchmaster/client/otel'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { startLocal } from '../../../../e2e/src/index.js'
-import { deadPort, errorsOf, optionsFor, told } from '../support.js'
+import { deadPort, errorsOf, optionsFor, reached, told } from '../support.js'
 
 class Reader extends MetricReader {
   async onShutdown() {}
@@ -66,4 +66,23 @@ it('two clusters of one name each have their own lines', async () => {
   await using second = new Redis({ sentinels: [{ host: '127.0.0.1', port: other }], name: 'twin' })
   await Promise.all([told(first, 'quorum-lost'), told(second, 'quorum-lost')])
   expect(lines.filter((line) => line.startsWith('twin: majority lost'))).toHaveLength(2)
+})
+
+it('a connection that breaks is an error, unless its master is being replaced', async () => {
+  await using cluster = await startLocal({ replicas: 1, sentinels: 1 })
+  await using redis = new Redis(optionsFor(cluster, { failover: { fence: 'off', promote: 'confirmed' } }))
+  const errors = errorsOf(redis)
+  // A real one needs a write in the moment between the server's close and its arrival.
+  const breakPipe = (message: string) => redis.stream.destroy(Object.assign(new Error(message), { code: 'EPIPE' }))
+  await redis.set('a', 1)
+  breakPipe('healthy')
+  await reached(redis, 'reconnecting')
+  await redis.set('a', 2)
+
+  const broken = told(redis, 'failover-detected').then(() => breakPipe('failing over'))
+  const switched = told(redis, 'switched')
+  await cluster.command(cluster.sentinels[0], 'SENTINEL', 'FAILOVER', cluster.masterName)
+  await Promise.all([broken, switched])
+  await redis.set('a', 3)
+  expect(errors.map(({ message }) => message)).toEqual(['healthy'])
 })
