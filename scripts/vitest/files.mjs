@@ -55,7 +55,7 @@ export const failover = [
 export const paired = [
   `${CLIENT}/{drop-in,ordinary-object,readiness,snippets,standalone}.test.ts`,
   `${CLIENT}/cache/{announcements,connection,replies,server-work,traffic}.test.ts`,
-  `${CLIENT}/cli/{conf-files,diagnosis,progress,refused-writes,switchover,watch}.test.ts`,
+  `${CLIENT}/cli/{conf-files,diagnosis,progress,recover,refused-writes,shipped-users,switchover,watch}.test.ts`,
   `${CLIENT}/cli/layouts/*.test.ts`,
   `${CLIENT}/commands/command-table.test.ts`,
   `${CLIENT}/connection/{joined-writes,retries,tls}.test.ts`,
@@ -69,7 +69,7 @@ export const paired = [
   `${CLIENT}/messages/{commands,faults,several-clients}.test.ts`,
   `${CLIENT}/durable/{durable-returning-master,undone-promotion}.test.ts`,
   `${CLIENT}/durable/{batches,lost-connection,mixed-traffic,overtaken,replies,unobservable}.test.ts`,
-  `${CLIENT}/durable/{late-message,unbatched,waiting-pops}.test.ts`,
+  `${CLIENT}/durable/{late-message,marker,restricted,unbatched,users,waiting-pops}.test.ts`,
   `${CLIENT}/options/connection-options.test.ts`,
   `${CLIENT}/promotion/unheard-sentinel.test.ts`,
   `${CLIENT}/pubsub/handover.test.ts`,
@@ -80,7 +80,7 @@ export const paired = [
   `${CLIENT}/topology/{quarantine,sharing,unused}.test.ts`,
   `${MANIFESTS}/{crash,external,fallback,handover,operator,persistence,restore,restore-conf}.test.ts`,
   `${MANIFESTS}/portable/{address,election,listener,priority}.test.ts`,
-  `${MANIFESTS}/{slow-data,slow-peers,status,straggler,strangers,wake,without-dns}.test.ts`,
+  `${MANIFESTS}/{slow-data,slow-peers,status,straggler,strangers,users,wake,without-dns}.test.ts`,
   `${HARNESS}/{final-state,hooks/driver,secure,slow-data,teardown}.test.ts`,
 ]
 

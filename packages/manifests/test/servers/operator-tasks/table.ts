@@ -43,7 +43,6 @@ const restores: Row[] = [
   },
   {
     name: 'a backup is restored beside the AOF, with appendonly no',
-    isMain: true,
     data: ['old'],
     async onHosts(cluster, master) {
       const backup = await files.backUp(cluster, master)
@@ -149,7 +148,7 @@ const persistence: Row[] = [
   ...['*.conf', 'local.conf'].map(
     (pattern): Row => ({
       name: `appendonly is set in the included conf.d/${pattern}, and all restart`,
-      ...(pattern === '*.conf' && { isMain: true, needs: 'Redis 7' }),
+      ...(pattern === '*.conf' && { needs: 'Redis 7' }),
       layout: { config: { save: '' } },
       data: ['old'],
       settings: { appendonly: 'yes' },
@@ -207,7 +206,6 @@ const settings: Row[] = [
   },
   {
     name: 'a user and a setting are saved with CONFIG REWRITE, and configure.sh runs at each start',
-    isMain: true,
     layout: { password: 'first' },
     data: ['old'],
     settings: { maxmemory: MAXMEMORY, users: 'default,program' },
@@ -305,7 +303,6 @@ const settings: Row[] = [
 const topologies: Row[] = [
   {
     name: 'one of two masters restarts without its master name',
-    isMain: true,
     layout: { ...LONG_DOWN_AFTER, masterName: 'orders' },
     data: ['old'],
     async onHosts(cluster, master) {
@@ -481,7 +478,6 @@ const crashes: Row[] = [
   },
   {
     name: "the sentinels restart after an unannounced promotion, during the other replica's first sync",
-    isMain: true,
     data: ['old'],
     plainMayLose: 'a restarted sentinel knows no offset of the promoted replica',
     async onHosts(cluster, master, fresh, complete) {
