@@ -31,10 +31,10 @@ export const local = ['packages/*/test/{local,servers}/**/*.test.ts']
 /** `npm run test:servers` runs these once on each server version. They belong to no other project. */
 export const versions = ['packages/*/test/servers/versions/*.test.ts']
 
-/** These repeat files of `paired` on the other versions, and run only with ROUNDS=all. */
+/** These repeat other files on each version, or take minutes. They run only with ROUNDS=all. */
 export const versionsAtNight = [
   `${CLIENT}/versions/{once-mixed-traffic,silence}.test.ts`,
-  `${MANIFESTS}/versions/exporter.test.ts`,
+  `${MANIFESTS}/versions/{exporter,large-data}.test.ts`,
 ]
 
 /** The operator's tasks. They are part of `local`, and with ROUNDS=all they also run on each server version. */
@@ -52,7 +52,7 @@ export const failover = [
  * Tests on real processes that run three files at a time. A file belongs here only if it mostly waits, asserts no upper
  * bound on a duration, runs no writers at full speed, and writes nothing into the checkout.
  */
-export const paired = [
+export const waiting = [
   `${CLIENT}/{drop-in,ordinary-object,readiness,snippets,standalone}.test.ts`,
   `${CLIENT}/cache/{announcements,connection,replies,server-work,traffic}.test.ts`,
   `${CLIENT}/cli/{conf-files,diagnosis,progress,recover,refused-writes,shipped-users,switchover,watch}.test.ts`,
@@ -69,7 +69,7 @@ export const paired = [
   `${CLIENT}/messages/{commands,faults,several-clients}.test.ts`,
   `${CLIENT}/durable/{durable-returning-master,undone-promotion}.test.ts`,
   `${CLIENT}/durable/{batches,lost-connection,mixed-traffic,overtaken,replies,unobservable}.test.ts`,
-  `${CLIENT}/durable/{late-message,marker,restricted,unbatched,users,waiting-pops}.test.ts`,
+  `${CLIENT}/durable/{late-message,restricted,unbatched,users,waiting-pops}.test.ts`,
   `${CLIENT}/options/connection-options.test.ts`,
   `${CLIENT}/promotion/unheard-sentinel.test.ts`,
   `${CLIENT}/pubsub/handover.test.ts`,
@@ -78,6 +78,10 @@ export const paired = [
   `${CLIENT}/session/{session-answers,subscriptions}.test.ts`,
   `${CLIENT}/switchover/switchover-{safety,wake}.test.ts`,
   `${CLIENT}/topology/{quarantine,sharing,unused}.test.ts`,
+]
+
+/** The same for tests of the server scripts. These start many processes and have deadlines, so only two files run at a time. */
+export const paired = [
   `${MANIFESTS}/{crash,external,fallback,handover,operator,persistence,restore,restore-conf}.test.ts`,
   `${MANIFESTS}/portable/{address,election,listener,priority}.test.ts`,
   `${MANIFESTS}/{slow-data,slow-peers,status,straggler,strangers,users,wake,without-dns}.test.ts`,

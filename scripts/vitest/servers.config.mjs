@@ -30,6 +30,6 @@ const projects = servers.flatMap((server, index) => {
 
 export default defineConfig({
   root,
-  // These tests mostly wait for Sentinel's timers and assert no durations, so three files can run at once.
-  test: { allowOnly: false, maxWorkers: 3, projects, reporters: ['./scripts/vitest/reporter.mjs'] },
+  // These tests mostly wait for Sentinel's timers and assert no durations, so two files can run at once.
+  test: { allowOnly: false, maxWorkers: 2, projects, reporters: ['./scripts/vitest/reporter.mjs'] },
 })
