@@ -5,7 +5,7 @@ import type { KindSetName } from '../kind/metrics.js'
 import type { Environment } from '../local/environment.js'
 import type { Kind, SetName } from '../local/jobs/job.js'
 import type { Run } from '../local/jobs/run-jobs.js'
-import { DURABLE, OURS, PLAIN, POLLING, TIMEOUT_VARIANTS, TUNED, WITH_WAIT } from '../local/setup/clients.js'
+import { NONDURABLE, OURS, PLAIN, POLLING, TIMEOUT_VARIANTS, TUNED, WITH_WAIT } from '../local/setup/clients.js'
 import type { Machine } from '../machine.js'
 import { showValue } from '../show-value.js'
 
@@ -34,8 +34,8 @@ export type KindResultSets = Readonly<Record<KindSetName, KindResults>>
 
 /** The names of the clients in the pages, in the order of the rows. */
 const LABELS: Readonly<Record<string, string>> = {
-  [DURABLE]: 'Switchmaster, durable: true',
-  [OURS]: 'Switchmaster, durable: false',
+  [OURS]: 'Switchmaster',
+  [NONDURABLE]: 'Switchmaster, durable: false',
   [PLAIN]: 'ioredis',
   [TUNED]: 'ioredis, tuned',
   [WITH_WAIT]: 'ioredis, tuned, WAIT',

@@ -95,8 +95,8 @@ export const sectionsOf = (sets: ResultSets, onKind: KindResultSets): Readonly<R
   mixed: mixedTable(sets.durable),
   'exactly-once': storedTable(sets.durable, 'exactly-once', [
     'Command, in flight',
-    '`durable: true`',
     'Switchmaster',
+    '`durable: false`',
     'ioredis, pipelining',
     'The same + WAIT',
   ]),

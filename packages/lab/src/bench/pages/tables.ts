@@ -146,7 +146,7 @@ const mixedColumn = (results: LocalResults, client: string, heading: string): re
 }
 
 export const mixedTable = (results: LocalResults): string => {
-  const clients = ['`durable: true`', 'Switchmaster', 'ioredis, `WAIT` per tick', 'ioredis, one `WAIT` at a time']
+  const clients = ['Switchmaster', '`durable: false`', 'ioredis, `WAIT` per tick', 'ioredis, one `WAIT` at a time']
   const latencies = (client: string): readonly string[] => {
     const tails = mixedColumn(results, client, 'p99 (ms)')
     return mixedColumn(results, client, 'Median (ms)').map((median, row) => `${median} (${tails[row]})`)

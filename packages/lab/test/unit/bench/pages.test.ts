@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url'
 import { expect, it } from 'vitest'
 import { KIND_SETS } from '../../../src/bench/kind/metrics.js'
 import { SETS } from '../../../src/bench/local/jobs/job.js'
-import { CLIENTS, DURABLE, HEADLINE_CLIENTS, OURS, WITH_TIMEOUTS } from '../../../src/bench/local/setup/clients.js'
+import { CLIENTS, HEADLINE_CLIENTS, NONDURABLE, OURS, WITH_TIMEOUTS } from '../../../src/bench/local/setup/clients.js'
 import { DOWN_AFTER_MS } from '../../../src/bench/local/setup/cluster.js'
 import { throughputCases } from '../../../src/bench/local/speed/throughput-report.js'
 import { ROWS } from '../../../src/bench/local/speed/throughput-rows.js'
@@ -44,22 +44,22 @@ it("keeps the README's block within 170 words", () => {
 
 it('supports the claim that only Switchmaster is lossless in planned failovers on plain servers', () => {
   const lossless = sets.plain.figures.filter(({ metric, worst }) => metric === 'planned-lost' && worst === 0)
-  expect(lossless.map(({ client }) => client).sort()).toEqual([OURS, DURABLE])
+  expect(lossless.map(({ client }) => client).sort()).toEqual([OURS, NONDURABLE])
 })
 
 it.for(['recommended', 'plain', 'lost-machine', 'ten-masters'] as const)(
-  'supports the claim that durable loses and repeats nothing in the set %s',
+  'supports the claim that the default loses and repeats nothing in the set %s',
   (name) => {
     for (const metric of SETS[name].kinds.flatMap((kind) => [`${kind}-lost`, `${kind}-repeated`]))
-      expect(figureOf(sets[name], metric, DURABLE).worst, metric).toBe(0)
+      expect(figureOf(sets[name], metric, OURS).worst, metric).toBe(0)
   },
 )
 
 it('supports the claim that the server scripts help every client, given CPU to spare', () => {
   for (const { name } of CLIENTS) expect(figureOf(sets.hook, 'planned-scripts-lost', name).worst, name).toBe(0)
-  for (const name of [OURS, DURABLE, 'ioredis'])
+  for (const name of [OURS, NONDURABLE, 'ioredis'])
     expect(figureOf(sets.hook, 'planned-scripts-downtime', name).median, name).toBeLessThan(800)
-  for (const name of [OURS, DURABLE])
+  for (const name of [OURS, NONDURABLE])
     expect(figureOf(sets.recommended, 'planned-recommended-lost', name).worst, name).toBe(0)
   for (const name of HEADLINE_CLIENTS) {
     const { median } = figureOf(sets.recommended, 'kill-recommended-downtime', name)

@@ -20,7 +20,7 @@ const COMMANDS = {
   RPUSH: (client: Client): Promise<unknown> => client.rpush('queue', 'job'),
 } as const
 
-/** `atLeast` is the goal for `durable: true`, relative to ioredis. */
+/** `atLeast` is the goal for the default client, relative to ioredis. */
 const CASES: readonly {
   readonly command: keyof typeof COMMANDS
   readonly inFlight: number
@@ -36,13 +36,13 @@ const CASES: readonly {
   { command: 'RPUSH', inFlight: 512, atLeast: 0.8 },
 ]
 
-/** Measures what `resend: 'once'` and `durable: true` cost, on a master that has one replica. */
+/** Measures what `resend: 'once'` and durable writes cost, on a master that has one replica. */
 export const measureExactlyOnce = async (rounds: number): Promise<ResultTable> => {
   await using cluster = await startLocal({ replicas: 1, sentinels: 1 })
   const common = sentinelOptions(cluster)
   await using plain = new Redis({ ...common, durable: false })
   await using once = new Redis({ ...common, resend: 'once' })
-  await using durable = new Redis({ ...common, durable: true })
+  await using durable = new Redis(common)
   const ioredis = new IORedis({ host: cluster.master.host, port: cluster.master.port })
   const pipelined = ioredis.duplicate({ enableAutoPipelining: true })
   const waiting = pipelined.duplicate()
@@ -65,7 +65,7 @@ export const measureExactlyOnce = async (rounds: number): Promise<ResultTable> =
       )
       const cpu = [found.plain, found.durable].map((own) => medianOf(own.map((one) => one.serverCpuPerOpUs)).toFixed(1))
       rows.push([`${command}, ${inFlight}`, showRate(found.ioredis), ...ratios.map(showRatio), cpu.join(' → ')])
-      const title = `durable: true relative to ioredis, ${command}, ${inFlight}`
+      const title = `Switchmaster relative to ioredis, ${command}, ${inFlight}`
       if (atLeast) targets.push({ title, ratio: ratioOf(found.durable, found.ioredis), atLeast })
     }
   } finally {
@@ -80,9 +80,9 @@ export const measureExactlyOnce = async (rounds: number): Promise<ResultTable> =
       'ioredis (ops/s)',
       'ioredis, pipelining',
       'The same + WAIT',
-      'Switchmaster',
+      '`durable: false`',
       "`resend: 'once'`",
-      '`durable: true`',
+      'Switchmaster',
       'Master CPU (µs/op)',
     ],
     rows,

@@ -27,7 +27,7 @@ const SETUPS: Readonly<Record<Contestant, Setup>> = {
   waitOneAtATime: { waitFor: waitOneAtATime },
   plain: { options: { durable: false } },
   once: { options: { resend: 'once' } },
-  durable: { options: { durable: true } },
+  durable: { options: {} },
 }
 
 const openService = async ({ options, waitFor }: Setup, target: SentinelOptions): Promise<Service> => {

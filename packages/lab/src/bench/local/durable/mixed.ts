@@ -15,9 +15,9 @@ const LABELS: Readonly<Record<Contestant, string>> = {
   ioredis: 'ioredis',
   waitPerTick: 'ioredis, `WAIT` per tick',
   waitOneAtATime: 'ioredis, one `WAIT` at a time',
-  plain: 'Switchmaster',
+  plain: '`durable: false`',
   once: "`resend: 'once'`",
-  durable: '`durable: true`',
+  durable: 'Switchmaster',
 }
 
 interface MixedSample extends OpenSample {
@@ -62,12 +62,12 @@ const targetsOf = (workload: WorkloadName, samples: Samples): readonly RatioGoal
   const { title, perSecond } = WORKLOADS[workload]
   return [
     {
-      title: `${title}, durable: true, served share of the offered rate`,
+      title: `${title}, Switchmaster, served share of the offered rate`,
       ratio: estimateOf(samples.durable.map(({ opsPerSecond }) => opsPerSecond / perSecond)),
       atLeast: MIN_SERVED_SHARE,
     },
     {
-      title: `${title}, durable: true, median latency relative to ioredis with WAIT`,
+      title: `${title}, Switchmaster, median latency relative to ioredis with WAIT`,
       ratio: ratioOf(samples.durable, betterWait(samples), 'p50Ms'),
       atMost: MAX_LATENCY_RATIO,
     },

@@ -14,8 +14,8 @@ const TAIL_MS = 2_000
 /** Measures the time from `publish()` to another client's listener, through a planned failover with the server scripts. */
 export const measureMessageDelay = async (signal: AbortSignal): Promise<readonly Sample[]> => {
   await using cluster = await startLocal({ recommended: true })
-  await using publisher = new Redis({ ...sentinelOptions(cluster), durable: false })
-  await using subscriber = new Redis({ ...sentinelOptions(cluster), durable: false })
+  await using publisher = new Redis(sentinelOptions(cluster))
+  await using subscriber = new Redis(sentinelOptions(cluster))
   for (const client of [publisher, subscriber]) client.on('error', () => {})
   const missing = new Set<string>()
   let longestMs = 0

@@ -6,7 +6,7 @@ import { DOWNTIME_GOAL, MACHINE_KINDS, MACHINE_SCENARIOS } from '../lost-machine
 import { READERS, READS } from '../replica-reads/read-throughput.js'
 import { MAX_LAG_MS, REPLICATION_DELAYS_MS } from '../replica-reads/staleness.js'
 import { CROWD } from '../sentinels/connections.js'
-import { DURABLE, FENCED, OURS } from '../setup/clients.js'
+import { FENCED, NONDURABLE, OURS } from '../setup/clients.js'
 import { DOWN_AFTER_MS, SENTINELS } from '../setup/cluster.js'
 import { ENTRIES } from '../speed/import-cost.js'
 import { SCALING_PATHS, SCALING_SIZES } from '../speed/scaling.js'
@@ -33,8 +33,7 @@ const IMPACTS: readonly Metric[] = [
   { name: 'lost-after', title: 'lost writes acknowledged more than down-after after its start', unit: 'count' },
 ]
 
-/** These goals apply with and without `durable`. */
-const SCRIPT_GOALS: Readonly<Record<string, Goal>> = {
+const FAULT_GOALS: Readonly<Record<string, Goal>> = {
   'planned-scripts-lost': NONE,
   'planned-scripts-downtime': { median: 250 },
   'kill-scripts-downtime': { median: 500 },
@@ -46,10 +45,6 @@ const SCRIPT_GOALS: Readonly<Record<string, Goal>> = {
   'crash-2000mb-downtime': { median: 1_500 },
   'rolling-restart-2000mb-lost': NONE,
   'rolling-restart-2000mb-errors': NONE,
-}
-
-const FAULT_GOALS: Readonly<Record<string, Goal>> = {
-  ...SCRIPT_GOALS,
   ...Object.fromEntries(MACHINE_KINDS.map((kind) => [`${kind}-lost`, NONE])),
   'planned-lost': NONE,
   'planned-gap': { worst: 150 },
@@ -164,16 +159,16 @@ const METRICS: readonly Metric[] = [
   ]),
 ]
 
-/** The default options do not promise to meet these goals. */
+/** Only one of our clients can meet these goals. The others apply with and without `durable`. */
 const GOAL_CLIENTS: Readonly<Record<string, string>> = {
-  ...Object.fromEntries(MACHINE_KINDS.map((kind) => [`${kind}-lost`, DURABLE])),
-  'kill-lagging-lost': DURABLE,
-  'kill-lagging-min-replicas-lost': DURABLE,
+  ...Object.fromEntries(MACHINE_KINDS.map((kind) => [`${kind}-lost`, OURS])),
+  'kill-lagging-lost': OURS,
+  'kill-lagging-min-replicas-lost': OURS,
   'partition-long-span': FENCED,
 }
 
 const goalIsFor = ({ name }: Metric, client: string | undefined): boolean =>
-  client === (GOAL_CLIENTS[name] ?? OURS) || (client === DURABLE && name in SCRIPT_GOALS)
+  name in GOAL_CLIENTS ? client === GOAL_CLIENTS[name] : client === OURS || client === NONDURABLE
 
 /** The clients beside each other, ours first. */
-export const CLIENTS_COMPARED: Benchmark = { metrics: METRICS, first: [FENCED, DURABLE, OURS], goalIsFor }
+export const CLIENTS_COMPARED: Benchmark = { metrics: METRICS, first: [FENCED, OURS, NONDURABLE], goalIsFor }

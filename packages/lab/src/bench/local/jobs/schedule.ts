@@ -2,9 +2,9 @@ import { isFaultKind, scenarioOf } from '../faults/scenarios.js'
 import { isMachineKind, MACHINE_SCENARIOS } from '../lost-machine/scenarios.js'
 import { rotate } from '../measuring/rotate.js'
 import {
-  DURABLE,
   FENCED,
   HEADLINE_CLIENTS,
+  NONDURABLE,
   OURS,
   PACKAGES,
   READS_FROM_REPLICAS,
@@ -50,7 +50,7 @@ const participants = (kind: Kind, clients: readonly string[]): readonly string[]
   if (kind === 'machine-recommended') return HEADLINE_CLIENTS.filter(isChosen).map(withTimeouts)
   if (RECOMMENDED_FAULTS.has(kind)) return HEADLINE_CLIENTS.filter(isChosen)
   if (isFaultKind(kind)) return clients
-  if (isMachineKind(kind)) return [OURS, DURABLE, WITH_TIMEOUTS].filter(isChosen)
+  if (isMachineKind(kind)) return [OURS, NONDURABLE, WITH_TIMEOUTS].filter(isChosen)
   switch (kind) {
     case 'memory':
     case 'held':
@@ -74,7 +74,7 @@ const participants = (kind: Kind, clients: readonly string[]): readonly string[]
     case 'import':
       return clients.filter((name) => name in PACKAGES)
     case 'full-size':
-      return clients.filter((name) => [OURS, DURABLE, TUNED].includes(name))
+      return clients.filter((name) => [OURS, NONDURABLE, TUNED].includes(name))
     case 'frozen-sentinel':
     case 'connections':
       return clients

@@ -1,7 +1,7 @@
 import type { Sample } from '../../benchmark.js'
 import { showValue } from '../../show-value.js'
 import { summarize } from '../../statistics.js'
-import { DURABLE, OURS } from '../setup/clients.js'
+import { NONDURABLE, OURS } from '../setup/clients.js'
 import { MACHINE_KINDS } from './scenarios.js'
 
 /** The sum of the failed elections, which a median would hide. */
@@ -16,7 +16,7 @@ export const machineSummary = (samples: readonly Sample[]): readonly string[] =>
     const values = valuesOf(`${kind}-elections`)
     return values.length === 0 ? [] : `Failed elections, ${kind}: ${electionsOf(values)}`
   })
-  const verdicts = [OURS, DURABLE].flatMap((client) => {
+  const verdicts = [OURS, NONDURABLE].flatMap((client) => {
     const scripts = summarize(valuesOf('ten-masters-scripts-downtime', client))
     const plain = summarize(valuesOf('ten-masters-plain-downtime', client))
     if (scripts.count === 0 || plain.count === 0) return []

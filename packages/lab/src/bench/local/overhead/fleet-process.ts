@@ -24,7 +24,9 @@ const loadCopy = (): (new (options: object) => IORedis) => {
 }
 
 const open = (contestant: Contestant, target: SentinelOptions): IORedis =>
-  contestant === 'ioredis' ? new IORedis(target) : new (loadCopy())({ ...target, durable: contestant === 'durable' })
+  contestant === 'ioredis'
+    ? new IORedis(target)
+    : new (loadCopy())({ ...target, ...(contestant === 'plain' && { durable: false }) })
 
 const clients: IORedis[] = []
 let timers: NodeJS.Timeout[] = []

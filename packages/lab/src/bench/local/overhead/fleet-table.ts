@@ -3,7 +3,7 @@ import { type Estimate, meanOf, ratioOfMeans } from '../../statistics.js'
 import { type RatioGoal, type ResultTable, showRatio } from '../measuring/result-table.js'
 import type { Usage } from '../measuring/server-usage.js'
 
-const LABELS = { ioredis: 'ioredis', plain: 'Switchmaster', durable: '`durable: true`' } as const
+const LABELS = { ioredis: 'ioredis', plain: '`durable: false`', durable: 'Switchmaster' } as const
 
 export type Contestant = keyof typeof LABELS
 
@@ -62,12 +62,12 @@ const targetsOf = (one: FleetCase): readonly RatioGoal[] => {
   if (served.median < MIN_SERVED_SHARE)
     return [
       {
-        title: `Default, ${one.perSecond}/s, served share of the offered rate`,
+        title: `durable: false, ${one.perSecond}/s, served share of the offered rate`,
         ratio: served,
         atLeast: MIN_SERVED_SHARE,
       },
     ]
-  const title = (what: string): string => `Default, ${one.perSecond}/s, the master's ${what} relative to ioredis`
+  const title = (what: string): string => `durable: false, ${one.perSecond}/s, the master's ${what} relative to ioredis`
   return [
     { title: title('CPU time'), ratio: againstIoredis(one, 'plain', 'cpuMs'), atMost: MAX_CPU_RATIO },
     { title: title('bytes sent'), ratio: againstIoredis(one, 'plain', 'bytesSent'), atMost: MAX_BYTES_RATIO },

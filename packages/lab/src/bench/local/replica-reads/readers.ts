@@ -26,7 +26,7 @@ export const placeOf = ({ masterName, sentinels, replicas }: LocalCluster): Read
 })
 
 const openOurs = async ({ sentinels, masterName: name }: ReadersCluster, options: Options): Promise<Reader> => {
-  const redis = new Redis({ sentinels: [...sentinels], name, durable: false, readFrom: 'nearest', ...options })
+  const redis = new Redis({ sentinels: [...sentinels], name, readFrom: 'nearest', ...options })
   redis.on('error', () => {})
   await redis.ping()
   return {

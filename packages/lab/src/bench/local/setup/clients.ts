@@ -6,6 +6,7 @@ import {
   iovalkey,
   iovalkeyFailoverDetector,
   nodeRedis,
+  switchmaster,
   switchmasterDurable,
   switchmasterIsolationFence,
 } from '@switchmaster/e2e'
@@ -29,15 +30,14 @@ const tuned = (library: 'ioredis' | 'iovalkey', timeouts?: typeof IOREDIS_TIMEOU
   },
 })
 
-const switchmaster = switchmasterWith('switchmaster', { durable: false })
-const durableTrue = switchmasterWith('switchmaster-durable-true', { durable: true })
+const nondurable = switchmasterWith('switchmaster-nondurable', { durable: false })
 const ioredisTuned = tuned('ioredis')
 const ioredisTimeouts = tuned('ioredis', IOREDIS_TIMEOUTS)
 const iovalkeyTuned = tuned('iovalkey')
 const nodeRedisTuned = nodeRedisWith('node-redis-tuned', TUNED_NODE_REDIS)
 const nodeRedisTimeouts = nodeRedisWith('node-redis-timeouts', { ...TUNED_NODE_REDIS, ...NODE_REDIS_TIMEOUTS })
 
-/** A peer of `durable: true`: it follows each write with `WAIT`. */
+/** A peer of the default client: it follows each write with `WAIT`. */
 const withWait = (name: string, client: ClientAdapter): ClientAdapter => ({
   name,
   open: (target) => {
@@ -52,7 +52,7 @@ const ioredisTimeoutsWait = withWait('ioredis-timeouts-wait', ioredisTimeouts)
 /** The clients that are measured by default. */
 export const CLIENTS: readonly ClientAdapter[] = [
   switchmaster,
-  durableTrue,
+  nondurable,
   ioredis,
   ioredisTuned,
   ioredisWait,
@@ -89,11 +89,11 @@ export const POLLING: string = nodeRedisTuned.name
 /** The one that does not write while it is cut off. */
 export const FENCED: string = switchmasterIsolationFence.name
 
-/** The one that waits for a replica. */
-export const DURABLE: string = durableTrue.name
-
-/** Ours with `durable: false`. */
+/** Ours without options. */
 export const OURS: string = switchmaster.name
+
+/** Ours with `durable: false`, which has the guarantee of a peer without `WAIT`. */
+export const NONDURABLE: string = nondurable.name
 
 /** Without timeouts, a tuned peer waits for a silent sentinel until its machine returns. These variants have them. */
 export const TIMEOUT_VARIANTS: Readonly<Record<string, string>> = {
@@ -103,7 +103,7 @@ export const TIMEOUT_VARIANTS: Readonly<Record<string, string>> = {
 }
 
 /** The clients of the set `recommended`. */
-export const HEADLINE_CLIENTS: readonly string[] = [DURABLE, OURS, WITH_TIMEOUTS, ioredisTimeoutsWait.name, POLLING]
+export const HEADLINE_CLIENTS: readonly string[] = [OURS, NONDURABLE, WITH_TIMEOUTS, ioredisTimeoutsWait.name, POLLING]
 
 /** ioredis as it comes. */
 export const PLAIN: string = ioredis.name

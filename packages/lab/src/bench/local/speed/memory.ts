@@ -1,3 +1,4 @@
+import type { Options } from '@switchmaster/client'
 import { count, until } from '@switchmaster/e2e/internal'
 import type { Sample } from '../../benchmark.js'
 import { medianOf } from '../../statistics.js'
@@ -7,6 +8,8 @@ import { encode } from './raw-socket.js'
 import { type ClientProcess, type SeededCluster, startSeededCluster } from './seeded-cluster.js'
 import { WORKLOADS } from './workloads.js'
 
+/** The other speed measurements turn `durable` off. A peer ignores the option. */
+const DEFAULT_DURABILITY: Options = { durable: 'preferred' }
 const PENDING = 10_000
 /** The master is unpaused as soon as the memory has been read, which takes a fraction of this. */
 const MAX_PAUSE_MS = 5000
@@ -22,7 +25,7 @@ export const measureMemory = async (): Promise<readonly Sample[]> => {
     'node-redis': 'node-redis',
   } as const
   for (const [client, contestant] of Object.entries(clients)) {
-    using child = await cluster.startClient(contestant, ['set', 'get'])
+    using child = await cluster.startClient(contestant, ['set', 'get'], DEFAULT_DURABILITY)
     const { heapUsed, rss } = await child.call('memory')
     samples.push({ metric: 'memory-heap', client, value: heapUsed }, { metric: 'memory-rss', client, value: rss })
   }

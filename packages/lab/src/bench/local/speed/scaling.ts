@@ -2,7 +2,7 @@ import { type Options, Redis } from '@switchmaster/client'
 import type { LocalCluster } from '@switchmaster/e2e'
 import { until } from '@switchmaster/e2e/internal'
 import type { Sample } from '../../benchmark.js'
-import { OURS } from '../setup/clients.js'
+import { NONDURABLE } from '../setup/clients.js'
 import { startCluster } from '../setup/cluster.js'
 
 /** The batch sizes whose processor time is compared. */
@@ -124,9 +124,9 @@ export const measureScaling = async (signal: AbortSignal): Promise<readonly Samp
     await path(cluster, small, signal)
     const [smallMs, largeMs] = [await path(cluster, small, signal), await path(cluster, large, signal)]
     samples.push(
-      { metric: `scaling-${name}-${small}`, client: OURS, value: smallMs },
-      { metric: `scaling-${name}-${large}`, client: OURS, value: largeMs },
-      { metric: `scaling-${name}`, client: OURS, value: largeMs / smallMs },
+      { metric: `scaling-${name}-${small}`, client: NONDURABLE, value: smallMs },
+      { metric: `scaling-${name}-${large}`, client: NONDURABLE, value: largeMs },
+      { metric: `scaling-${name}`, client: NONDURABLE, value: largeMs / smallMs },
     )
   }
   return samples

@@ -31,7 +31,7 @@ const OWN_TIMEOUT: Setup = {
   theirs: { keyPrefix: KEY_PREFIX },
   peers: ['node-redis', 'node-redis-resp2'],
 }
-const DURABLE: Setup = { ours: { durable: true }, theirs: {}, peers: ['ioredis'] }
+const DURABLE: Setup = { ours: { durable: 'preferred' }, theirs: {}, peers: ['ioredis'] }
 
 const rowsOf = (workloads: readonly WorkloadName[], depths: readonly number[], atLeast: number): Row[] =>
   depths.flatMap((inFlight) =>
@@ -65,7 +65,7 @@ export const ROWS: readonly Row[] = [
   ...rowsOf(['get', 'set'], [1], 1),
   incrWith('options', 'timeout and prefix', OPTIONS, 1.3),
   incrWith('own-timeout', 'the same, peers without timeout', OWN_TIMEOUT, 1.3),
-  incrWith('durable', '`durable: true`', DURABLE, 1.5),
+  incrWith('durable', 'durable', DURABLE, 1.5),
 ]
 
 /** The part of the benchmark to measure. The default is every row, with the peers of its setup. */

@@ -34,7 +34,7 @@ it('counts what a client sends in only one round', () => {
   expect(rows).toEqual([
     ['ioredis, 30/s', '30.0', '2.00', '', '100', '', '3.0', '0.50', '4.0'],
     [
-      'Switchmaster, 30/s',
+      '`durable: false`, 30/s',
       '30.0',
       '2.00',
       '1.00× ± 0.00',
@@ -44,7 +44,7 @@ it('counts what a client sends in only one round', () => {
       '0.50',
       '4.0',
     ],
-    ['`durable: true`, 30/s', '30.0', '2.00', '1.00× ± 0.00', '200', '2.00× ± 0.00', '3.0', '0.50', '4.0'],
+    ['Switchmaster, 30/s', '30.0', '2.00', '1.00× ± 0.00', '200', '2.00× ± 0.00', '3.0', '0.50', '4.0'],
   ])
   expect(targets.map(verdictOn)).toEqual([
     expect.stringMatching(/CPU.*: met/),
@@ -54,6 +54,6 @@ it('counts what a client sends in only one round', () => {
 
 it('meets no goal with a fleet that falls behind', () => {
   expect(tableWith(rounds([50, 50, 50], 15)).targets.map(verdictOn)).toEqual([
-    'Default, 30/s, served share of the offered rate: 0.500, goal 0.95: missed',
+    'durable: false, 30/s, served share of the offered rate: 0.500, goal 0.95: missed',
   ])
 })

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { type Figure, figuresOf as figuresFrom } from '../../../../src/bench/figures.js'
 import { CLIENTS_COMPARED } from '../../../../src/bench/local/jobs/metrics.js'
 import { type Run, remarksOf, samplesOf, unhandledRejectionsOf } from '../../../../src/bench/local/jobs/run-jobs.js'
-import { DURABLE, OURS, PLAIN } from '../../../../src/bench/local/setup/clients.js'
+import { NONDURABLE, OURS, PLAIN } from '../../../../src/bench/local/setup/clients.js'
 import { report as reportOn } from '../../../../src/bench/report.js'
 import { showValue } from '../../../../src/bench/show-value.js'
 
@@ -43,9 +43,9 @@ describe('figures', () => {
     ])
   })
 
-  it('have the goals with the server scripts for the default and the durable client', () => {
+  it('have the goals with the server scripts with and without durable', () => {
     const met = (ms: number) =>
-      [OURS, DURABLE, PLAIN].map((client) => figuresOf([run(client, { 'planned-scripts-downtime': ms })])[0]?.met)
+      [OURS, NONDURABLE, PLAIN].map((client) => figuresOf([run(client, { 'planned-scripts-downtime': ms })])[0]?.met)
     expect(met(250)).toEqual([true, true, undefined])
     expect(met(251)).toEqual([false, false, undefined])
   })
