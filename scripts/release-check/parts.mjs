@@ -93,7 +93,7 @@ const PARTS = Object.keys(SUITES).flatMap((suite) =>
 )
 
 /**
- * A release has two hours on two cores, and leaves the other parts to the nightly run. Two combinations come first: `durable: false` on
+ * A release takes about three hours on two cores, and leaves the other parts to the nightly run. Two combinations come first: `durable: false` on
  * plain servers, which has the least protection, and the default with the scripts, which the manual recommends.
  */
 export const RELEASE_PREFIXES = [
