@@ -26,7 +26,7 @@ export class Recovery implements Stage {
   readonly #errors: ConnectionErrors
   #discovery: Discovery = 'running'
   #stopDiscovery: (() => void) | undefined
-  #hadMaster = false
+  #hasConnected = false
   /** Whether the last attempt that has ended found no node to try. One that is still looking does not show that. */
   #foundNoNode = false
   #attemptsWithoutTarget = 0
@@ -83,7 +83,7 @@ export class Recovery implements Stage {
       this.#attemptsWithoutTarget = 0
       this.#errors.forget()
     }
-    this.#hadMaster ||= status === 'ready' && this.#connector.isForMaster
+    this.#hasConnected ||= status === 'ready'
     if (status === 'close') this.#foundNoNode = this.#isLost
     if (status === 'ready') this.#discovery = 'over'
     else if (status === 'end') this.#connector.release()
@@ -126,11 +126,15 @@ export class Recovery implements Stage {
   }
 
   /**
-   * Once sentinels are back and name a master, a client that has had one waits for it as for any master that is down.
+   * Once sentinels are back and name a master, a client that has been connected waits for it as for any master that is down.
    * That they name a replica means less: they do so for a moment each time that they try to reach a dead one.
    */
   #enforceDiscovery(): void {
-    if (!this.#hadMaster || this.#foundNoNode) this.#rejectWaiting()
+    const mayUseMaster = this.#connector.access.settings.role !== 'slave'
+    if (this.#hasConnected && mayUseMaster && !this.#foundNoNode) {
+      this.#discovery = 'over'
+      this.#stopDiscovery = undefined
+    } else this.#rejectWaiting()
   }
 
   /** Whether the sentinels name no node to try, or have named it before all of them fell silent. */

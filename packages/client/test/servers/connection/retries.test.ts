@@ -218,20 +218,25 @@ it('connect() rejects with the reason, and the client goes on trying', async () 
   await reached(redis, 'ready')
 })
 
-it('a write outlasts the discovery timeout if the sentinels return before the master', async () => {
-  await using cluster = await startLocal({ replicas: 0, sentinels: 1, downAfterMs: 60_000 })
-  const { master, sentinels } = cluster
-  await using redis = new Redis(optionsFor(cluster, { timing: { discoveryTimeoutMs: 3000 }, retryStrategy: () => 250 }))
-  errorsOf(redis)
-  await redis.set('a', 1)
-  const attempts = async (count: number) => {
-    for (let n = 0; n < count; n++) await new Promise((resolve) => redis.once('reconnecting', resolve))
-  }
-  await Promise.all([told(redis, 'quorum-lost'), cluster.kill(sentinels[0])])
-  await Promise.all([attempts(2), cluster.kill(master)])
-  const written = redis.set('b', 2).catch(String)
-  await Promise.all([told(redis, 'quorum-restored'), cluster.start(sentinels[0])])
-  await attempts(14)
-  await cluster.start(master)
-  expect(await written).toBe('OK')
-})
+it.for(['master', 'slave-master'] as const)(
+  'a write outlasts the discovery timeout if the sentinels return first: role %s',
+  async (role) => {
+    await using cluster = await startLocal({ replicas: 0, sentinels: 1, downAfterMs: 60_000 })
+    const { master, sentinels } = cluster
+    await using redis = new Redis(
+      optionsFor(cluster, { role, timing: { discoveryTimeoutMs: 3000 }, retryStrategy: () => 250 }),
+    )
+    errorsOf(redis)
+    await redis.set('a', 1)
+    const attempts = async (count: number) => {
+      for (let n = 0; n < count; n++) await new Promise((resolve) => redis.once('reconnecting', resolve))
+    }
+    await Promise.all([told(redis, 'quorum-lost'), cluster.kill(sentinels[0])])
+    await Promise.all([attempts(2), cluster.kill(master)])
+    const written = redis.set('b', 2).catch(String)
+    await Promise.all([told(redis, 'quorum-restored'), cluster.start(sentinels[0])])
+    await attempts(14)
+    await cluster.start(master)
+    expect(await written).toBe('OK')
+  },
+)
