@@ -101,7 +101,7 @@ export const sectionsOf = (sets: ResultSets, onKind: KindResultSets): Readonly<R
     'The same + WAIT',
   ]),
   fleet: storedTable(sets.overhead, 'fleet', ['Client, offered', 'Master CPU (ms)', 'Bytes sent', 'Sentinel CPU (ms)']),
-  'loss-cost': storedTable(sets.overhead, 'loss-cost', ['In flight', 'Default', 'With the journal']),
+  'loss-cost': storedTable(sets.overhead, 'loss-cost', ['In flight', 'Accounting on', 'With the journal']),
   'cached-service': storedTable(sets.caching, 'cached-service', [
     'Reads per request',
     'Client',

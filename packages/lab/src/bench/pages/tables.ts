@@ -105,7 +105,7 @@ export const lostMachineTable = (...sets: readonly Figures[]): string => {
   )
 }
 
-/** Every row in which the clients have their default options. */
+/** Every row without options other than our `durable: false`. */
 export const throughputTable = ({ all }: LocalResults): string =>
   markdownTable(
     ['Workload, in flight', 'Commands/s', 'Against ioredis', 'Against the fastest peer', 'The same, per CPU second'],

@@ -66,7 +66,8 @@ const participants = (kind: Kind, clients: readonly string[]): readonly string[]
     case 'service':
     case 'cache':
     case 'cached-service':
-      return clients.filter((name) => name === OURS)
+      // These set their own options, so either of our clients selects them once.
+      return clients.filter((name) => name === OURS || name === NONDURABLE).slice(0, 1)
     case 'reads':
     case 'staleness':
     case 'replica-kill':

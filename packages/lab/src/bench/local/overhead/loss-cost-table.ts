@@ -38,8 +38,8 @@ export const lossCostTable = (title: string, cases: readonly CostCase[]): Result
   headings: [
     'In flight',
     'Accounting off (ops/s)',
-    'Default',
-    'Default, per CPU second',
+    'Accounting on',
+    'Accounting on, per CPU second',
     'With the journal',
     'Second client, accounting off',
   ],
@@ -49,8 +49,12 @@ export const lossCostTable = (title: string, cases: readonly CostCase[]): Result
     ...[ratioIn(on), ratioIn(on, perCpuSecond), ratioIn(journal), ratioIn(second)].map(show),
   ]),
   targets: cases.flatMap(({ inFlight, pairs: { on, journal } }): RatioGoal[] => [
-    { title: `Default, ${inFlight}`, ratio: ratioIn(on), atLeast: MIN_DEFAULT_RATIO },
-    { title: `Default per CPU second, ${inFlight}`, ratio: ratioIn(on, perCpuSecond), atLeast: MIN_DEFAULT_RATIO },
+    { title: `Accounting on, ${inFlight}`, ratio: ratioIn(on), atLeast: MIN_DEFAULT_RATIO },
+    {
+      title: `Accounting on per CPU second, ${inFlight}`,
+      ratio: ratioIn(on, perCpuSecond),
+      atLeast: MIN_DEFAULT_RATIO,
+    },
     { title: `Journal, ${inFlight}`, ratio: ratioIn(journal), atLeast: MIN_JOURNAL_RATIO },
   ]),
 })

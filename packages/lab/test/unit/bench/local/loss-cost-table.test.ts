@@ -20,8 +20,8 @@ it("compares within each pair, and charges the master's CPU time to its client",
   const { rows, targets } = lossCostTable('', cases)
   expect(rows).toEqual([['16', '2,000', '0.975× ± 0.000', '0.800× ± 0.000', '0.900× ± 0.000', '1.000× ± 0.000']])
   expect(targets.map(verdictOn)).toEqual([
-    'Default, 16: 0.975, goal 0.97: met',
-    'Default per CPU second, 16: 0.800, goal 0.97: missed',
+    'Accounting on, 16: 0.975, goal 0.97: met',
+    'Accounting on per CPU second, 16: 0.800, goal 0.97: missed',
     'Journal, 16: 0.900, goal 0.85: met',
   ])
 })
