@@ -8,5 +8,5 @@ keywords:
   - valkey
   - sentinel
   - high-availability
-version: "0.4.0"
+version: "0.5.0"
 appVersion: "8.0"
