@@ -90,6 +90,10 @@ export class TopologyConnector extends AbstractConnector implements Follower, No
     return this.#settings.role === 'master'
   }
 
+  get mayUseMaster(): boolean {
+    return this.#settings.role !== 'slave'
+  }
+
   /** The node that is connected. */
   get target(): Address | undefined {
     return this.#state.type === 'connected' ? this.#state.target : undefined
@@ -251,7 +255,7 @@ export class TopologyConnector extends AbstractConnector implements Follower, No
   get #hasTarget(): boolean {
     const { master, replicas } = this.watch
     const { role } = this.#settings
-    return (role !== 'slave' && master !== undefined) || (role !== 'master' && replicas.some(mayBeUp))
+    return (this.mayUseMaster && master !== undefined) || (role !== 'master' && replicas.some(mayBeUp))
   }
 
   /** The node to connect to. `avoided` has just failed, and is taken only if there is no other. */
@@ -266,7 +270,7 @@ export class TopologyConnector extends AbstractConnector implements Follower, No
   /** Whether a node has the role that this client is for. */
   #isRight(address: Address): boolean {
     const { role } = this.#settings
-    if (role !== 'slave' && sameAddress(address, this.watch.master)) return true
+    if (this.mayUseMaster && sameAddress(address, this.watch.master)) return true
     return role !== 'master' && this.watch.replicas.some((replica) => mayBeUp(replica) && sameAddress(address, replica))
   }
 

@@ -130,8 +130,7 @@ export class Recovery implements Stage {
    * That they name a replica means less: they do so for a moment each time that they try to reach a dead one.
    */
   #enforceDiscovery(): void {
-    const mayUseMaster = this.#connector.access.settings.role !== 'slave'
-    if (this.#hasConnected && mayUseMaster && !this.#foundNoNode) {
+    if (this.#hasConnected && this.#connector.mayUseMaster && !this.#foundNoNode) {
       this.#discovery = 'over'
       this.#stopDiscovery = undefined
     } else this.#rejectWaiting()
