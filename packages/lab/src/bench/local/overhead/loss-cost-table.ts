@@ -16,7 +16,7 @@ export interface CostCase {
   readonly pairs: Readonly<Record<Variant, Pair[]>>
 }
 
-const MIN_DEFAULT_RATIO = 0.97
+const MIN_ACCOUNTING_RATIO = 0.97
 const MIN_JOURNAL_RATIO = 0.85
 
 const perSecond = ({ opsPerSecond }: ServerSample): number => opsPerSecond
@@ -49,11 +49,11 @@ export const lossCostTable = (title: string, cases: readonly CostCase[]): Result
     ...[ratioIn(on), ratioIn(on, perCpuSecond), ratioIn(journal), ratioIn(second)].map(show),
   ]),
   targets: cases.flatMap(({ inFlight, pairs: { on, journal } }): RatioGoal[] => [
-    { title: `Accounting on, ${inFlight}`, ratio: ratioIn(on), atLeast: MIN_DEFAULT_RATIO },
+    { title: `Accounting on, ${inFlight}`, ratio: ratioIn(on), atLeast: MIN_ACCOUNTING_RATIO },
     {
       title: `Accounting on per CPU second, ${inFlight}`,
       ratio: ratioIn(on, perCpuSecond),
-      atLeast: MIN_DEFAULT_RATIO,
+      atLeast: MIN_ACCOUNTING_RATIO,
     },
     { title: `Journal, ${inFlight}`, ratio: ratioIn(journal), atLeast: MIN_JOURNAL_RATIO },
   ]),
