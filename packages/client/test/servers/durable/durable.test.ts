@@ -9,6 +9,8 @@ import { failOver, next } from '../support.js'
 import { reading } from './reading.js'
 import { result, results, Stage } from './stage.js'
 
+const { Latency } = createRequire(import.meta.url)('../../../dist/durable/latency.js')
+
 let stage: Stage
 beforeEach(async () => {
   stage = await Stage.start(2)
@@ -65,13 +67,23 @@ it.each(['unpatched', 'patched'])('answers every command behind a second exec() 
 
 it('holds writes without an offline queue when a demotion ends its WAIT', async () => {
   const { cluster } = stage
+  // The usual WAIT is so brief that the demotion could fall between two.
+  using _longWait = vi.spyOn(Latency.prototype, 'waitMs').mockReturnValue(5000)
   const redis = await stage.client({ durable: true, enableOfflineQueue: false })
   await redis.incr('n')
   for (const replica of cluster.replicas) await cluster.pause(replica)
   const first = result(redis.incr('n'))
   await stage.blocked()
+  // The relay would drop the server's last reply if it passed a request on after the server had closed the connection.
+  const requests = stage.relay.delay()
+  let replies = ''
+  redis.stream.on('data', (data) => {
+    replies += data
+  })
   const closed = next(redis, 'close')
   await stage.ask('REPLICAOF', '127.0.0.1', 0)
+  await stage.until('the WAIT to be interrupted', () => replies.includes('-UNBLOCKED'))
+  requests.abandon()
   await closed
   const second = result(redis.incr('n'))
   await stage.ask('REPLICAOF', 'NO', 'ONE')
@@ -83,7 +95,6 @@ it('confirms a burst in two groups, and sends both at disconnect()', async () =>
   // A process that has stalled for 25 ms sends nothing in the middle of a burst.
   using _neverStalls = vi.spyOn(reading, 'isRecent', 'get').mockReturnValue(true)
   // Nor does a client of distant replicas, which a busy machine can make these seem.
-  const { Latency } = createRequire(import.meta.url)('../../../dist/durable/latency.js')
   using _near = vi.spyOn(Latency.prototype, 'spacingMs', 'get').mockReturnValue(0)
   // The loss sampler's WAIT would count as a round.
   const redis = await stage.client({ durable: true, failover: { reportLoss: false } })
