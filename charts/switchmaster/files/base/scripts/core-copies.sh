@@ -66,6 +66,9 @@ update_board() {
   board_text="$state $(position_of_files)"
 }
 
+# prepare_to_inherit: a node whose board showed no data must not load any. The file is kept, because an operator may have saved it.
+prepare_to_inherit() { [ "$data_persistence" != none ] || set_aside "$data_rdb"; }
+
 # --- The board on the sentinels ---
 # A node names a connection to each sentinel, which changes no setting and ends by itself. `recover` answers in the same way.
 

@@ -172,6 +172,18 @@ const persistence: Row[] = [
     },
   },
   {
+    name: 'a cache restarts without its master',
+    layout: { config: { ...CACHE.config, ...steps.SMALL_BACKLOG } },
+    data: ['new'],
+    plainMayLose: 'a replica is promoted with the dump.rdb of its last full resync',
+    async everywhere(cluster, master) {
+      await steps.forceFullResync(cluster, master)
+      await cluster.delete('old')
+      await steps.restartAll(cluster, () => cluster.lost.add(master))
+      await cluster.write('new')
+    },
+  },
+  {
     name: 'the master of a cache crashes',
     layout: CACHE,
     data: ['old'],
