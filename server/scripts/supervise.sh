@@ -182,12 +182,10 @@ prepare_start() {
       fail "not started, because the data files were replaced after this node stopped as master, and a resync from $role_master would" \
         'overwrite them. To restore a backup, stop the replicas and then the master, and put it on the master.' \
         "With or without that restore, delete $STATE_DIR/master-files to start this node as a replica."
-    case $role_verdict in
-      follow\ *) prepare_resync "$role_master" "$sentinel_facts" ;;
-      inherit\ *) prepare_to_inherit ;;
-    esac && break
+    if [ "$role_verdict" != "follow $role_master" ] || prepare_resync "$role_master" "$sentinel_facts"; then break; fi
     sleep 1
   done
+  case $role_verdict in inherit\ *) prepare_to_inherit ;; esac
   # The node may have to show its board while it resyncs.
   update_board
   [ "$role_master" = "$role_configured" ] || set_directive replicaof "${role_master:+${role_master%:*} ${role_master##*:}}"

@@ -67,7 +67,10 @@ update_board() {
 }
 
 # prepare_to_inherit: a node whose board showed no data must not load any. The file is kept, because an operator may have saved it.
-prepare_to_inherit() { [ "$data_persistence" != none ] || set_aside "$data_rdb"; }
+# If it cannot be moved, the node starts as plain Redis would, because the others wait for it.
+prepare_to_inherit() {
+  [ "$data_persistence" != none ] || set_aside "$data_rdb" || log "WARNING: cannot move $data_rdb, so keys that were deleted since may return"
+}
 
 # --- The board on the sentinels ---
 # A node names a connection to each sentinel, which changes no setting and ends by itself. `recover` answers in the same way.

@@ -253,7 +253,7 @@ conversion_settings() {
   is_redis_6 || printf 'appenddirname %s\n' "$(quoted "$data_aof_folder")"
 }
 
-# set_aside NAME...: keeps the files that a conversion replaces, each time in a new folder.
+# set_aside NAME...: keeps data files that the server must not load or overwrite, each time in a new folder.
 set_aside() {
   local aside='' name
   for name; do

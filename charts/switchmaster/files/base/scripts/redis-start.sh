@@ -30,9 +30,6 @@ report_waiting() {
   echo "waiting: $1" >"$RUN_DIR/state"
 }
 
-# prepare_replica follow|inherit MASTER-ADDRESS: fails if the server must not start yet.
-prepare_replica() { if [ "$1" = inherit ]; then prepare_to_inherit; else prepare_resync "$2" "$sentinel_facts"; fi; }
-
 # run_as MASTER-ADDRESS: runs the server as a replica of that address, or as master if it is empty. Does not return.
 run_as() {
   local priority server_conf
@@ -42,6 +39,7 @@ run_as() {
     write_state synced "as master"
     priority=100
   elif [ "${bootstrap_verdict%% *}" = inherit ]; then
+    prepare_to_inherit
     # It ranks behind replicas that are in sync.
     priority=101
   else
@@ -121,7 +119,7 @@ while :; do
       stop_board
       if reason=$(why_address_is_outdated "${bootstrap_verdict#* }"); then
         report_waiting "$reason"
-      elif prepare_replica "${bootstrap_verdict%% *}" "${bootstrap_verdict#* }"; then
+      elif [ "${bootstrap_verdict%% *}" = inherit ] || prepare_resync "${bootstrap_verdict#* }" "$sentinel_facts"; then
         log "starting as a replica of ${bootstrap_verdict#* }"
         run_as "${bootstrap_verdict#* }"
       fi
