@@ -56,6 +56,8 @@ release_old_master() {
     case " $move_nodes" in *" $old_master,follows"*) ;; *) log "repointed $old_master to $new_master, and released its clients" ;; esac
     return
   fi
+  # Another run had already demoted it, so it has been promoted since.
+  case " $move_nodes" in *" $old_master,follows"*) return 1 ;; esac
   REPLY=$(ask_old_master "$REPLICAOF_COMMAND" no-host no-port)
   case $REPLY in
     '') return 1 ;;
